@@ -145,12 +145,11 @@ final class Connection implements AutoCloseable {
     // The diff and the deployment of one command both report what they leave as it is.
     Set<String> skipped = ConcurrentHashMap.newKeySet();
     return TargetFlags.apply(call, plain)
-        .progress(
-            event -> {
-              if (!event.phase().equals("skipped") || skipped.add(event.message())) {
-                call.streams().err().println(Messages.spell(event.toString()));
-              }
-            });
+        .progress(event -> {
+          if (!event.phase().equals("skipped") || skipped.add(event.message())) {
+            call.streams().err().println(Messages.spell(event.toString()));
+          }
+        });
   }
 
   /** Returns the name that the argument has. */

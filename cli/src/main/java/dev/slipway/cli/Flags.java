@@ -56,13 +56,12 @@ final class Flags {
     String listed = String.join(", ", words);
     return text(name, label, lead + listed + ".")
         .completionCandidates(words)
-        .converters(
-            word -> {
-              if (!words.contains(word)) {
-                throw new TypeConversionException("'" + word + "' (expected: " + listed + ")");
-              }
-              return word;
-            });
+        .converters(word -> {
+          if (!words.contains(word)) {
+            throw new TypeConversionException("'" + word + "' (expected: " + listed + ")");
+          }
+          return word;
+        });
   }
 
   /** Returns the flag {@code -o}, whose first format is the default. */

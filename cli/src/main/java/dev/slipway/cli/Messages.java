@@ -46,13 +46,12 @@ final class Messages {
     String named =
         NAMING
             .matcher(message)
-            .replaceAll(
-                call ->
-                    Matcher.quoteReplacement(
-                        "--undo-manual-changes "
-                            + (call.group(1).matches("[\\w./-]+")
-                                ? call.group(1)
-                                : "'" + call.group(1) + "'")));
+            .replaceAll(call ->
+                Matcher.quoteReplacement(
+                    "--undo-manual-changes "
+                        + (call.group(1).matches("[\\w./-]+")
+                            ? call.group(1)
+                            : "'" + call.group(1) + "'")));
     return CALL.matcher(named)
         .replaceAll(
             call -> Matcher.quoteReplacement(FLAGS.getOrDefault(call.group(1), call.group())));

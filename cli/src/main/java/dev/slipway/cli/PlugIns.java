@@ -26,11 +26,10 @@ final class PlugIns {
   /** Returns a class loader with the plug-ins; empty if no folder is named. */
   static Optional<ClassLoader> loader(Optional<File> ofFlag) {
     return ofFlag
-        .or(
-            () ->
-                Optional.ofNullable(System.getenv(VARIABLE))
-                    .filter(name -> !name.isEmpty())
-                    .map(File::new))
+        .or(() ->
+            Optional.ofNullable(System.getenv(VARIABLE))
+                .filter(name -> !name.isEmpty())
+                .map(File::new))
         .map(folder -> new URLClassLoader(jars(folder), PlugIns.class.getClassLoader()));
   }
 

@@ -38,11 +38,10 @@ final class RenderCommand implements Subcommand {
     SpecFile file = SpecFile.read(call.arguments().get(0), call);
     String version = call.text(VERSION).orElse(DEFAULT_VERSION);
     Manifests manifests =
-        file.planning(
-            spec ->
-                call.text(CLUSTER_ID)
-                    .map(id -> KubernetesResources.manifests(spec, version, id))
-                    .orElseGet(() -> KubernetesResources.manifests(spec, version)));
+        file.planning(spec ->
+            call.text(CLUSTER_ID)
+                .map(id -> KubernetesResources.manifests(spec, version, id))
+                .orElseGet(() -> KubernetesResources.manifests(spec, version)));
     List<Problem> warnings =
         Planner.problems(file.spec(), KubernetesFacts.builder().prometheusOperator(true).build())
             .stream()

@@ -149,20 +149,17 @@ class CommandTest {
     String help = run("", "apply", "--help").out();
 
     assertThat(KubernetesTarget.class.getMethods())
-        .filteredOn(
-            method ->
-                method.getReturnType() == KubernetesTarget.class
-                    && !Modifier.isStatic(method.getModifiers())
-                    && !method.isAnnotationPresent(Deprecated.class)
-                    && !onlyInJava.contains(method.getName()))
+        .filteredOn(method ->
+            method.getReturnType() == KubernetesTarget.class
+                && !Modifier.isStatic(method.getModifiers())
+                && !method.isAnnotationPresent(Deprecated.class)
+                && !onlyInJava.contains(method.getName()))
         .hasSizeGreaterThan(8)
-        .allSatisfy(
-            method -> {
-              String flag =
-                  "--" + method.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
-              assertThat(help).contains(flag);
-              assertThat(Messages.spell(method.getName() + "(...)")).isEqualTo(flag);
-            });
+        .allSatisfy(method -> {
+          String flag = "--" + method.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+          assertThat(help).contains(flag);
+          assertThat(Messages.spell(method.getName() + "(...)")).isEqualTo(flag);
+        });
   }
 
   @Test
@@ -188,18 +185,17 @@ class CommandTest {
               Map.entry("--ready-within=90s", plain.readyWithin(Duration.ofSeconds(90))),
               Map.entry("--cluster-domain=example.net", plain.clusterDomain("example.net")),
               Map.entry("--node-ports=20000-22767", plain.nodePorts(20_000, 22_767)))
-          .forEach(
-              (flag, expected) -> {
-                Invocation call =
-                    new Invocation(
-                        new CommandLine(command).parseArgs(flag),
-                        Streams.standard(),
-                        new Cancellation(),
-                        SpecJson.create());
-                assertThat(TargetFlags.apply(call, plain))
-                    .as(flag)
-                    .isEqualTo(flag.equals("--finalize") ? expected : expected.keepHold());
-              });
+          .forEach((flag, expected) -> {
+            Invocation call =
+                new Invocation(
+                    new CommandLine(command).parseArgs(flag),
+                    Streams.standard(),
+                    new Cancellation(),
+                    SpecJson.create());
+            assertThat(TargetFlags.apply(call, plain))
+                .as(flag)
+                .isEqualTo(flag.equals("--finalize") ? expected : expected.keepHold());
+          });
     }
   }
 

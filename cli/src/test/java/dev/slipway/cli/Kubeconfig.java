@@ -15,12 +15,10 @@ final class Kubeconfig {
       throws IOException {
     StringBuilder contexts = new StringBuilder("contexts:\n");
     StringBuilder users = new StringBuilder("users:\n");
-    tokens.forEach(
-        (name, token) -> {
-          contexts.append(
-              "- {name: %s, context: {cluster: test, user: %s}}\n".formatted(name, name));
-          users.append("- {name: %s, user: {token: '%s'}}\n".formatted(name, token));
-        });
+    tokens.forEach((name, token) -> {
+      contexts.append("- {name: %s, context: {cluster: test, user: %s}}\n".formatted(name, name));
+      users.append("- {name: %s, user: {token: '%s'}}\n".formatted(name, token));
+    });
     return Files.writeString(
         file,
         """

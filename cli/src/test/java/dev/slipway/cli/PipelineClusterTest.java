@@ -171,11 +171,10 @@ class PipelineClusterTest {
 
   /** Copies the files of the image into the pod of a Job, and returns its log after its success. */
   private String complete(Shell admin, String job) throws Exception {
-    Until.met(
-        () ->
-            pods(job).stream()
-                .flatMap(pod -> pod.getStatus().getInitContainerStatuses().stream())
-                .anyMatch(status -> status.getState().getRunning() != null));
+    Until.met(() ->
+        pods(job).stream()
+            .flatMap(pod -> pod.getStatus().getInitContainerStatuses().stream())
+            .anyMatch(status -> status.getState().getRunning() != null));
     String pod = pods(job).get(0).getMetadata().getName();
     admin
         .run(

@@ -57,16 +57,15 @@ public interface VariedSentence extends MeshlessSentence {
       return kraft(kraft -> kraft.controllers(controllers));
     }
     NodeSpec former = spec.quorum() instanceof NodeSpec nodes ? nodes : spec.kafka();
-    return kraft(
-        kraft -> {
-          kraft
-              .controllers(controllers)
-              .storage(former.storage())
-              .pod(pod -> spec.kafka().pod().imagePullSecrets().forEach(pod::imagePullSecret));
-          if (former instanceof ZooKeeperSpec) {
-            kraft.placement(former.placement()).resources(former.resources());
-          }
-        });
+    return kraft(kraft -> {
+      kraft
+          .controllers(controllers)
+          .storage(former.storage())
+          .pod(pod -> spec.kafka().pod().imagePullSecrets().forEach(pod::imagePullSecret));
+      if (former instanceof ZooKeeperSpec) {
+        kraft.placement(former.placement()).resources(former.resources());
+      }
+    });
   }
 
   /**

@@ -44,11 +44,10 @@ class CommonMistakesTest {
         () ->
             cluster("orders")
                 .zookeeper(3)
-                .kafka(
-                    kafka -> {
-                      kafka.brokers(3);
-                      more.accept(kafka);
-                    })
+                .kafka(kafka -> {
+                  kafka.brokers(3);
+                  more.accept(kafka);
+                })
                 .build());
   }
 

@@ -349,13 +349,12 @@ class FluentApiEquivalenceTest {
         .isEqualTo(
             cluster("orders")
                 .zookeeper(1)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(1)
-                            .setting("a", "2")
-                            .topic("a", topic -> topic.partitions(2))
-                            .topic("b"))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(1)
+                        .setting("a", "2")
+                        .topic("a", topic -> topic.partitions(2))
+                        .topic("b"))
                 .expose(clusterIpPerBroker())
                 .expose("second", hostPort())
                 .label("team", "two")

@@ -82,27 +82,25 @@ class SpecJsonTest {
 
   @Test
   void listsKnownKindsForUnknownKind() {
-    assertThatThrownBy(
-            () ->
-                json.read(
-                    """
-                    {"apiVersion": "slipway.dev/v1", "spec": {
-                      "quorum": {"kind": "zookeeper", "servers": 3},
-                      "kafka": {"brokers": 3},
-                      "mesh": {"kind": "linkerd"}}}
-                    """))
+    assertThatThrownBy(() ->
+            json.read(
+                """
+                {"apiVersion": "slipway.dev/v1", "spec": {
+                  "quorum": {"kind": "zookeeper", "servers": 3},
+                  "kafka": {"brokers": 3},
+                  "mesh": {"kind": "linkerd"}}}
+                """))
         .hasMessage(
             "line 4, $.spec.mesh.kind: \"linkerd\" (expected: one of istio, osm; a mesh comes with an"
                 + " artifact dev.slipway:slipway-mesh-…)");
-    assertThatThrownBy(
-            () ->
-                json.read(
-                    """
-                    {"apiVersion": "slipway.dev/v1", "spec": {
-                      "quorum": {"kind": "zookeeper", "servers": 3},
-                      "kafka": {"brokers": 3},
-                      "listeners": [{"exposure": {"kind": "balloon"}}]}}
-                    """))
+    assertThatThrownBy(() ->
+            json.read(
+                """
+                {"apiVersion": "slipway.dev/v1", "spec": {
+                  "quorum": {"kind": "zookeeper", "servers": 3},
+                  "kafka": {"brokers": 3},
+                  "listeners": [{"exposure": {"kind": "balloon"}}]}}
+                """))
         .hasMessage(
             "line 4, $.spec.listeners[0].exposure.kind: \"balloon\" (expected: one of"
                 + " cluster-ip-per-broker, external-names, given, host-port,"
@@ -123,12 +121,11 @@ class SpecJsonTest {
                 + " localProxyMode, managesMeshConfig, name, skipsPreflight)");
     assertThatThrownBy(() -> json.read(start + "\"mesh\": {\"kind\": \"osm\", \"name\": \"\"}}}"))
         .hasMessage("$.spec.mesh: mesh name: '' (expected: not blank)");
-    assertThatThrownBy(
-            () ->
-                json.read(
-                    start
-                        + "\"listeners\": [{\"exposure\": {\"kind\": \"node-port-per-broker\","
-                        + " \"from\": \"30093\"}}]}}"))
+    assertThatThrownBy(() ->
+            json.read(
+                start
+                    + "\"listeners\": [{\"exposure\": {\"kind\": \"node-port-per-broker\","
+                    + " \"from\": \"30093\"}}]}}"))
         .hasMessage(
             "$.spec.listeners[0].exposure.from: \"30093\" (expected: a whole number, without quotes)");
   }

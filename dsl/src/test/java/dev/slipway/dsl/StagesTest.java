@@ -36,12 +36,11 @@ class StagesTest {
         assertThat(method.getReturnType()).as(method.toString()).isEqualTo(Sentence.class);
         assertThat(MeshlessSentence.class.getDeclaredMethods())
             .as("override of " + method)
-            .anySatisfy(
-                override -> {
-                  assertThat(override.getName()).isEqualTo(method.getName());
-                  assertThat(override.getParameterTypes()).isEqualTo(method.getParameterTypes());
-                  assertThat(override.getReturnType()).isEqualTo(MeshlessSentence.class);
-                });
+            .anySatisfy(override -> {
+              assertThat(override.getName()).isEqualTo(method.getName());
+              assertThat(override.getParameterTypes()).isEqualTo(method.getParameterTypes());
+              assertThat(override.getReturnType()).isEqualTo(MeshlessSentence.class);
+            });
       }
     }
   }
@@ -102,11 +101,10 @@ class StagesTest {
     Sentence sentence =
         cluster()
             .zookeeper(3)
-            .kafka(
-                kafka -> {
-                  runs[0]++;
-                  kafka.brokers(3);
-                })
+            .kafka(kafka -> {
+              runs[0]++;
+              kafka.brokers(3);
+            })
             .label("a", "1")
             .label("b", "2");
 

@@ -21,19 +21,17 @@ public final class DeployUnderStrimzi {
   /** Returns a cluster with volumes, metrics, a lag exporter and NodePorts. */
   public static ClusterSpec spec() {
     return cluster("my-cluster")
-        .zookeeper(
-            z ->
-                z.servers(3)
-                    .storage(persistent("50Gi"))
-                    .resources(r -> r.memory("3Gi").cpu("1").heap("2Gi"))
-                    .placement(p -> p.antiAffinity(AntiAffinity.REQUIRED)))
-        .kafka(
-            k ->
-                k.brokers(3)
-                    .storage(persistent("100Gi"))
-                    .resources(r -> r.memory("16Gi").cpu("4").heap("3Gi"))
-                    .placement(p -> p.antiAffinity(AntiAffinity.REQUIRED))
-                    .setting("default.replication.factor", "2"))
+        .zookeeper(z ->
+            z.servers(3)
+                .storage(persistent("50Gi"))
+                .resources(r -> r.memory("3Gi").cpu("1").heap("2Gi"))
+                .placement(p -> p.antiAffinity(AntiAffinity.REQUIRED)))
+        .kafka(k ->
+            k.brokers(3)
+                .storage(persistent("100Gi"))
+                .resources(r -> r.memory("16Gi").cpu("4").heap("3Gi"))
+                .placement(p -> p.antiAffinity(AntiAffinity.REQUIRED))
+                .setting("default.replication.factor", "2"))
         .expose(nodePortPerBroker())
         .monitoring(m -> m.consumerLag())
         .inNamespace("kafka")

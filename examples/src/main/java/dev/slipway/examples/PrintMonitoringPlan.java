@@ -22,16 +22,14 @@ public final class PrintMonitoringPlan {
   public static ClusterSpec spec() {
     return cluster()
         .zookeeper(z -> z.servers(3).storage(persistent("50Gi")).expose(nodePortPerServer()))
-        .kafka(
-            k ->
-                k.brokers(3)
-                    .storage(persistent("100Gi"))
-                    .jmx(nodePortPerBroker().from(30999), "jmx-login"))
-        .monitoring(
-            m ->
-                m.consumerLag()
-                    .dashboards()
-                    .prometheus(p -> p.storage("20Gi").expose(nodePortPerBroker())))
+        .kafka(k ->
+            k.brokers(3)
+                .storage(persistent("100Gi"))
+                .jmx(nodePortPerBroker().from(30999), "jmx-login"))
+        .monitoring(m ->
+            m.consumerLag()
+                .dashboards()
+                .prometheus(p -> p.storage("20Gi").expose(nodePortPerBroker())))
         .build();
   }
 

@@ -45,21 +45,19 @@ final class DocumentedCode {
     return JAVADOC_BLOCK
         .matcher(text(file))
         .results()
-        .map(
-            block ->
-                new Snippet(
-                    ROOT.relativize(file).toString().replace(File.separatorChar, '/'),
-                    block.group(1).replaceAll("(?m)^ *\\* ?", ""),
-                    true));
+        .map(block ->
+            new Snippet(
+                ROOT.relativize(file).toString().replace(File.separatorChar, '/'),
+                block.group(1).replaceAll("(?m)^ *\\* ?", ""),
+                true));
   }
 
   /** Returns files with javadoc blocks in another form than {@link #javadoc} supports. */
   static List<Path> withOtherBlocks() throws IOException {
     return sources().stream()
-        .filter(
-            file ->
-                JAVADOC_BLOCK.matcher(text(file)).results().count()
-                    != ANY_JAVADOC_BLOCK.matcher(text(file)).results().count())
+        .filter(file ->
+            JAVADOC_BLOCK.matcher(text(file)).results().count()
+                != ANY_JAVADOC_BLOCK.matcher(text(file)).results().count())
         .toList();
   }
 

@@ -68,17 +68,16 @@ class DocumentedCodeExecutionTest {
             .toList();
     assertThat(snippets).hasSizeGreaterThan(14);
     return snippets.stream()
-        .map(
-            snippet ->
-                DynamicTest.dynamicTest(
-                    snippet.place(),
-                    () -> {
-                      Path classes = folder.resolve("javadoc-" + snippets.indexOf(snippet));
-                      if (snippet.hasTests()) {
-                        snippet.test(classes);
-                      } else {
-                        snippet.run(classes);
-                      }
-                    }));
+        .map(snippet ->
+            DynamicTest.dynamicTest(
+                snippet.place(),
+                () -> {
+                  Path classes = folder.resolve("javadoc-" + snippets.indexOf(snippet));
+                  if (snippet.hasTests()) {
+                    snippet.test(classes);
+                  } else {
+                    snippet.run(classes);
+                  }
+                }));
   }
 }

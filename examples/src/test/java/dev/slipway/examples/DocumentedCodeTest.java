@@ -29,11 +29,10 @@ class DocumentedCodeTest {
     }
     assertThat(snippets).hasSizeGreaterThan(28);
     return snippets.stream()
-        .map(
-            snippet ->
-                DynamicTest.dynamicTest(
-                    snippet.place(),
-                    () -> snippet.compile(folder.resolve("of-" + snippets.indexOf(snippet)))));
+        .map(snippet ->
+            DynamicTest.dynamicTest(
+                snippet.place(),
+                () -> snippet.compile(folder.resolve("of-" + snippets.indexOf(snippet)))));
   }
 
   @TestFactory
@@ -42,16 +41,14 @@ class DocumentedCodeTest {
     for (Document.Block block : DocumentedCode.blocks()) {
       block
           .file()
-          .ifPresent(
-              file ->
-                  tests.add(
-                      DynamicTest.dynamicTest(
-                          block.snippet().place(),
-                          () ->
-                              assertThat(
-                                      unindented(
-                                          Files.readString(DocumentedCode.ROOT.resolve(file))))
-                                  .contains(unindented(block.snippet().code())))));
+          .ifPresent(file ->
+              tests.add(
+                  DynamicTest.dynamicTest(
+                      block.snippet().place(),
+                      () ->
+                          assertThat(
+                                  unindented(Files.readString(DocumentedCode.ROOT.resolve(file))))
+                              .contains(unindented(block.snippet().code())))));
     }
     assertThat(tests).isNotEmpty();
     return tests.stream();

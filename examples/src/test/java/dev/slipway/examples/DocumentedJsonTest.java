@@ -30,10 +30,9 @@ class DocumentedJsonTest {
 
     assertThat(documents)
         .isNotEmpty()
-        .allSatisfy(
-            document -> {
-              ClusterSpec spec = json.read(document);
-              assertThat(json.read(json.write(spec))).isEqualTo(spec);
-            });
+        .allSatisfy(document -> {
+          ClusterSpec spec = json.read(document);
+          assertThat(json.read(json.write(spec))).isEqualTo(spec);
+        });
   }
 }

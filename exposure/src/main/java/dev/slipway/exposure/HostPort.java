@@ -80,11 +80,10 @@ public final class HostPort implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public HostPort prefer(NodeAddressType type) {
-    preferred.ifPresent(
-        before -> {
-          throw new IllegalStateException(
-              "prefer is set twice, to " + before + " and to " + type + ". Set it only once.");
-        });
+    preferred.ifPresent(before -> {
+      throw new IllegalStateException(
+          "prefer is set twice, to " + before + " and to " + type + ". Set it only once.");
+    });
     return new HostPort(port, Optional.of(type));
   }
 

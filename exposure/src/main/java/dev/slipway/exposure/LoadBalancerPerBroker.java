@@ -161,20 +161,19 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
       throw new InvalidValueException(
           "host", HostOptions.describe(host.get()), "DNS names of the load balancers");
     }
-    brokerAnnotations.forEach(
-        (key, value) -> {
-          if (value.contains(HOST) && host.isEmpty()) {
-            throw new IllegalStateException(
-                "brokerAnnotation "
-                    + key
-                    + " uses "
-                    + HOST
-                    + " in '"
-                    + value
-                    + "', but the brokers have no host names."
-                    + "\n  fix: call hostTemplate(...) or hosts(...) before brokerAnnotation(...)");
-          }
-        });
+    brokerAnnotations.forEach((key, value) -> {
+      if (value.contains(HOST) && host.isEmpty()) {
+        throw new IllegalStateException(
+            "brokerAnnotation "
+                + key
+                + " uses "
+                + HOST
+                + " in '"
+                + value
+                + "', but the brokers have no host names."
+                + "\n  fix: call hostTemplate(...) or hosts(...) before brokerAnnotation(...)");
+      }
+    });
     if (bootstrap.isEmpty() && !bootstrapAnnotations.isEmpty()) {
       throw new IllegalStateException(
           "bootstrapAnnotation "
@@ -229,10 +228,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker annotation(String key, String value) {
-    return with(
-        draft ->
-            draft.annotations =
-                ExposureValidation.withEntry("annotation", annotations, key, value));
+    return with(draft ->
+        draft.annotations = ExposureValidation.withEntry("annotation", annotations, key, value));
   }
 
   /**
@@ -262,15 +259,14 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   private LoadBalancerPerBroker hostsFrom(HostSource source) {
-    host.ifPresent(
-        before -> {
-          throw new IllegalStateException(
-              "host is set twice, to "
-                  + HostOptions.describe(before)
-                  + " and to "
-                  + HostOptions.describe(source)
-                  + ". Call either hosts(...) or hostTemplate(...), and only once.");
-        });
+    host.ifPresent(before -> {
+      throw new IllegalStateException(
+          "host is set twice, to "
+              + HostOptions.describe(before)
+              + " and to "
+              + HostOptions.describe(source)
+              + ". Call either hosts(...) or hostTemplate(...), and only once.");
+    });
     return with(draft -> draft.host = Optional.of(source));
   }
 
@@ -283,10 +279,9 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    *     set
    */
   public LoadBalancerPerBroker brokerAnnotation(String key, String template) {
-    return with(
-        draft ->
-            draft.brokerAnnotations =
-                ExposureValidation.withEntry("brokerAnnotation", brokerAnnotations, key, template));
+    return with(draft ->
+        draft.brokerAnnotations =
+            ExposureValidation.withEntry("brokerAnnotation", brokerAnnotations, key, template));
   }
 
   /**
@@ -298,11 +293,10 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker bootstrap(String host) {
-    bootstrap.ifPresent(
-        before -> {
-          throw new IllegalStateException(
-              "bootstrap is set twice, to " + before + " and to " + host + ". Set it only once.");
-        });
+    bootstrap.ifPresent(before -> {
+      throw new IllegalStateException(
+          "bootstrap is set twice, to " + before + " and to " + host + ". Set it only once.");
+    });
     return with(draft -> draft.bootstrap = Optional.of(host));
   }
 
@@ -313,11 +307,9 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set, or there is no such load balancer
    */
   public LoadBalancerPerBroker bootstrapAnnotation(String key, String value) {
-    return with(
-        draft ->
-            draft.bootstrapAnnotations =
-                ExposureValidation.withEntry(
-                    "bootstrapAnnotation", bootstrapAnnotations, key, value));
+    return with(draft ->
+        draft.bootstrapAnnotations =
+            ExposureValidation.withEntry("bootstrapAnnotation", bootstrapAnnotations, key, value));
   }
 
   /**
@@ -331,15 +323,14 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker loadBalancerClass(String name) {
-    loadBalancerClass.ifPresent(
-        before -> {
-          throw new IllegalStateException(
-              "loadBalancerClass is set twice, to "
-                  + before
-                  + " and to "
-                  + name
-                  + ". Set it only once.");
-        });
+    loadBalancerClass.ifPresent(before -> {
+      throw new IllegalStateException(
+          "loadBalancerClass is set twice, to "
+              + before
+              + " and to "
+              + name
+              + ". Set it only once.");
+    });
     return with(draft -> draft.loadBalancerClass = Optional.of(name));
   }
 
@@ -391,11 +382,10 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    *     {@link #port}
    */
   public LoadBalancerPerBroker sharing(AddressSharing by) {
-    sharing.ifPresent(
-        before -> {
-          throw new IllegalStateException(
-              "sharing is set twice, to " + before + " and to " + by + ". Set it only once.");
-        });
+    sharing.ifPresent(before -> {
+      throw new IllegalStateException(
+          "sharing is set twice, to " + before + " and to " + by + ". Set it only once.");
+    });
     return with(draft -> draft.sharing = Optional.of(by));
   }
 
@@ -444,13 +434,10 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   public Map<String, String> annotationsOfBroker(int ordinal, int id) {
     String name = host.flatMap(hosts -> hosts.given(ordinal, id)).orElse("");
     Map<String, String> all = new TreeMap<>(annotations);
-    brokerAnnotations.forEach(
-        (key, template) ->
-            all.put(
-                key,
-                template
-                    .replace(HostSource.Template.ID, Integer.toString(id))
-                    .replace(HOST, name)));
+    brokerAnnotations.forEach((key, template) ->
+        all.put(
+            key,
+            template.replace(HostSource.Template.ID, Integer.toString(id)).replace(HOST, name)));
     return all;
   }
 

@@ -134,15 +134,14 @@ public final class NodePortPerBroker implements ExposureSpec {
   }
 
   private NodePortPerBroker hostsFrom(HostSource source) {
-    host.ifPresent(
-        given -> {
-          throw new IllegalStateException(
-              "host is set twice, to "
-                  + HostOptions.describe(given)
-                  + " and to "
-                  + HostOptions.describe(source)
-                  + ". Call only one of host(...), hosts(...), hostTemplate(...) and prefer(...), and only once.");
-        });
+    host.ifPresent(given -> {
+      throw new IllegalStateException(
+          "host is set twice, to "
+              + HostOptions.describe(given)
+              + " and to "
+              + HostOptions.describe(source)
+              + ". Call only one of host(...), hosts(...), hostTemplate(...) and prefer(...), and only once.");
+    });
     return new NodePortPerBroker(from, Optional.of(source));
   }
 

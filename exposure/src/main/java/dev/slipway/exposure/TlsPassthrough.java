@@ -104,10 +104,9 @@ public final class TlsPassthrough implements ExposureSpec {
   }
 
   private static <T> T required(String option, Optional<T> value) {
-    return value.orElseThrow(
-        () ->
-            new IllegalArgumentException(
-                option + " is missing. TLS passthrough requires this option."));
+    return value.orElseThrow(() ->
+        new IllegalArgumentException(
+            option + " is missing. TLS passthrough requires this option."));
   }
 
   private void requireFor(RouteType type, String option, Optional<String> value) {
@@ -157,10 +156,8 @@ public final class TlsPassthrough implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public TlsPassthrough annotation(String key, String value) {
-    return with(
-        draft ->
-            draft.annotations =
-                ExposureValidation.withEntry("annotation", annotations, key, value));
+    return with(draft ->
+        draft.annotations = ExposureValidation.withEntry("annotation", annotations, key, value));
   }
 
   /** Returns the kind of the routes. */

@@ -90,12 +90,11 @@ final class MessageRoundTrip {
         }
         consumer
             .poll(Duration.ofMillis(200))
-            .forEach(
-                record -> {
-                  if (run.equals(record.key())) {
-                    words.add(record.value());
-                  }
-                });
+            .forEach(record -> {
+              if (run.equals(record.key())) {
+                words.add(record.value());
+              }
+            });
       }
     }
     return words;

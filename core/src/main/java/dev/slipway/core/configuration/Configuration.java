@@ -81,10 +81,9 @@ public final class Configuration {
   private static void log(Stream<String> warnings) {
     warnings
         .filter(WARNINGS::add)
-        .forEach(
-            warning ->
-                System.getLogger(Configuration.class.getName())
-                    .log(System.Logger.Level.WARNING, warning));
+        .forEach(warning ->
+            System.getLogger(Configuration.class.getName())
+                .log(System.Logger.Level.WARNING, warning));
   }
 
   private UnknownProperties unknown() {
@@ -135,11 +134,10 @@ public final class Configuration {
    */
   public Optional<String> text(String name) {
     Optional<Found> text = ofRun(name).or(() -> ofUser(name));
-    text.ifPresent(
-        found ->
-            ConfigurationProperty.all().stream()
-                .filter(property -> property.name().equals(name))
-                .forEach(found::as));
+    text.ifPresent(found ->
+        ConfigurationProperty.all().stream()
+            .filter(property -> property.name().equals(name))
+            .forEach(found::as));
     return text.map(Found::text);
   }
 

@@ -189,10 +189,9 @@ public final class ConfigurationProperty<T> {
   T parsed(String place, String text) {
     return type.reader()
         .apply(QUOTES.matcher(text).replaceAll(""))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "%s: %s (expected: %s)".formatted(place, text, type.expected())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s: %s (expected: %s)".formatted(place, text, type.expected())));
   }
 
   @Override

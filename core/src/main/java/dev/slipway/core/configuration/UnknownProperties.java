@@ -40,10 +40,9 @@ record UnknownProperties(String target) {
     return names.stream()
         .filter(name -> PREFIX.matcher(name).find())
         .filter(name -> !known.contains(name))
-        .flatMap(
-            name ->
-                nearest(name).map(ConfigurationProperty::variable).stream()
-                    .map(near -> warning("environment variable " + name, Optional.of(near))));
+        .flatMap(name ->
+            nearest(name).map(ConfigurationProperty::variable).stream()
+                .map(near -> warning("environment variable " + name, Optional.of(near))));
   }
 
   /**

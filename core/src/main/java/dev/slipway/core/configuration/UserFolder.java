@@ -30,9 +30,8 @@ public final class UserFolder {
       Map<String, String> environment, String home, String variable, String name) {
     return absolute(environment.getOrDefault(variable, ""))
         .or(() -> absolute(home).map(folder -> folder.resolve(name)))
-        .or(
-            () ->
-                absolute(environment.getOrDefault("HOME", "")).map(folder -> folder.resolve(name)));
+        .or(() ->
+            absolute(environment.getOrDefault("HOME", "")).map(folder -> folder.resolve(name)));
   }
 
   private static Optional<Path> absolute(String folder) {

@@ -51,12 +51,11 @@ public record MachineFacts(
   /** Copies the collections, and sorts the addresses in the order of {@link NodeAddressType}. */
   public MachineFacts {
     EnumMap<NodeAddressType, List<String>> copy = new EnumMap<>(NodeAddressType.class);
-    addresses.forEach(
-        (type, values) -> {
-          if (!values.isEmpty()) {
-            copy.put(type, List.copyOf(values));
-          }
-        });
+    addresses.forEach((type, values) -> {
+      if (!values.isEmpty()) {
+        copy.put(type, List.copyOf(values));
+      }
+    });
     addresses = Collections.unmodifiableMap(copy);
     labels = Map.copyOf(labels);
     taints = List.copyOf(taints);

@@ -40,67 +40,67 @@ final class DslNames {
   private static final Map<String, List<Form>> OTHERS =
       Map.copyOf(
           """
-      alertAfter              patience: $1
-      allow                   clients: [$1]
-      allow                   allows: [$1]
-      ambient                 dataPlane: AMBIENT
-      annotation              annotations: {$1: $2}
-      bootstrapAnnotation     bootstrapAnnotations: {$1: $2}
-      brokerAnnotation        brokerAnnotations: {$1: $2}
-      clusterIpPerBroker      kind: cluster-ip-per-broker
-      consumerLag             consumerLag: {}
-      controlPlaneIn          controlPlane: $1
-      deny                    denies: [$1]
-      encrypted               security: {allowAnonymous: true}
-      environment             environment: {$1: $2}
-      existing                kind: existing-zookeeper, connect: $1
-      expose                  listeners: [{name: $1, exposure: $2}]
-      expose                  exposure: $1
-      externalNames           kind: external-names
-      given                   kind: given
-      host                    host: {from: host, host: $1}
-      hostPort                kind: host-port
-      hostTemplate            host: {from: template, template: $1}
-      hosts                   host: {from: hosts, hosts: [$1]}
-      inExistingNamespace     namespaces: {kafka: $1, existing: true}
-      inExistingNamespaces    namespaces: {kafka: …, existing: true}
-      inNamespace             namespaces: {kafka: $1}
-      inNamespaces            namespaces: {zookeeper: $1, kafka: $2}
-      istio                   kind: istio
-      kraft                   quorum: {kind: kraft, controllers: $1}
-      label                   labels: {$1: $2}
-      listener                listeners: [{name: $1, authentication: $2}]
-      loadBalancerClass       class: $1
-      loadBalancerPerBroker   kind: load-balancer-per-broker
-      local                   local: true
-      machineLabels           on: $1
-      managingMeshConfig      managesMeshConfig: true
-      named                   name: $1
-      nodePortPerBroker       kind: node-port-per-broker
-      openToAll               openToAll: true
-      password                passwords: {$1: $2}
-      persistent              kind: persistent, size: $1
-      portForward             kind: port-forward
-      prefer                  host: {from: nodes, preferred: $1}
-      readBy                  readers: [$1]
-      restrictingEgress       restrictsEgress: true
-      routeType               route: $1
-      scrapedBy               scrapers: [$1]
-      secured                 security: $1
-      setting                 settings: {$1: $2}
-      sharedNodePort          kind: shared-node-port
-      tlsPassthrough          kind: tls-passthrough
-      topic                   topics: [$1]
-      user                    users: [$1]
-      viaGateway              route: TLS_ROUTE
-      viaIngress              route: INGRESS
-      viaOpenShiftRouter      route: OPENSHIFT_ROUTE
-      withoutNodePorts        withoutNodePorts: true
-      withoutPreflight        skipsPreflight: true
-      write                   acls: [{resource: TOPIC, name: $1, allows: [WRITE]}]
-      zonesAsRacks            rackLabel: topology.kubernetes.io/zone
-      zookeeper               quorum: {kind: zookeeper, servers: $1}
-      """
+          alertAfter              patience: $1
+          allow                   clients: [$1]
+          allow                   allows: [$1]
+          ambient                 dataPlane: AMBIENT
+          annotation              annotations: {$1: $2}
+          bootstrapAnnotation     bootstrapAnnotations: {$1: $2}
+          brokerAnnotation        brokerAnnotations: {$1: $2}
+          clusterIpPerBroker      kind: cluster-ip-per-broker
+          consumerLag             consumerLag: {}
+          controlPlaneIn          controlPlane: $1
+          deny                    denies: [$1]
+          encrypted               security: {allowAnonymous: true}
+          environment             environment: {$1: $2}
+          existing                kind: existing-zookeeper, connect: $1
+          expose                  listeners: [{name: $1, exposure: $2}]
+          expose                  exposure: $1
+          externalNames           kind: external-names
+          given                   kind: given
+          host                    host: {from: host, host: $1}
+          hostPort                kind: host-port
+          hostTemplate            host: {from: template, template: $1}
+          hosts                   host: {from: hosts, hosts: [$1]}
+          inExistingNamespace     namespaces: {kafka: $1, existing: true}
+          inExistingNamespaces    namespaces: {kafka: …, existing: true}
+          inNamespace             namespaces: {kafka: $1}
+          inNamespaces            namespaces: {zookeeper: $1, kafka: $2}
+          istio                   kind: istio
+          kraft                   quorum: {kind: kraft, controllers: $1}
+          label                   labels: {$1: $2}
+          listener                listeners: [{name: $1, authentication: $2}]
+          loadBalancerClass       class: $1
+          loadBalancerPerBroker   kind: load-balancer-per-broker
+          local                   local: true
+          machineLabels           on: $1
+          managingMeshConfig      managesMeshConfig: true
+          named                   name: $1
+          nodePortPerBroker       kind: node-port-per-broker
+          openToAll               openToAll: true
+          password                passwords: {$1: $2}
+          persistent              kind: persistent, size: $1
+          portForward             kind: port-forward
+          prefer                  host: {from: nodes, preferred: $1}
+          readBy                  readers: [$1]
+          restrictingEgress       restrictsEgress: true
+          routeType               route: $1
+          scrapedBy               scrapers: [$1]
+          secured                 security: $1
+          setting                 settings: {$1: $2}
+          sharedNodePort          kind: shared-node-port
+          tlsPassthrough          kind: tls-passthrough
+          topic                   topics: [$1]
+          user                    users: [$1]
+          viaGateway              route: TLS_ROUTE
+          viaIngress              route: INGRESS
+          viaOpenShiftRouter      route: OPENSHIFT_ROUTE
+          withoutNodePorts        withoutNodePorts: true
+          withoutPreflight        skipsPreflight: true
+          write                   acls: [{resource: TOPIC, name: $1, allows: [WRITE]}]
+          zonesAsRacks            rackLabel: topology.kubernetes.io/zone
+          zookeeper               quorum: {kind: zookeeper, servers: $1}
+          """
               .lines()
               .map(line -> line.split(" +", 2))
               .collect(

@@ -162,12 +162,11 @@ public final class PlanJson {
     if (node instanceof ObjectNode object) {
       object
           .properties()
-          .forEach(
-              property -> {
-                if (property.getValue().isTextual() && Secrets.isSecret(property.getKey())) {
-                  property.setValue(TextNode.valueOf(Secrets.MASK));
-                }
-              });
+          .forEach(property -> {
+            if (property.getValue().isTextual() && Secrets.isSecret(property.getKey())) {
+              property.setValue(TextNode.valueOf(Secrets.MASK));
+            }
+          });
     }
     node.forEach(PlanJson::mask);
   }
@@ -206,13 +205,12 @@ public final class PlanJson {
     NodeConfigDeltas.unfold(controllers(tree));
     tree.path(WORKLOADS).forEach(WorkloadDocument::lengthen);
     nodes(tree)
-        .forEach(
-            node -> {
-              String name = node.path("name").asText();
-              node.path(CONFIG)
-                  .path(SETTINGS)
-                  .forEach(setting -> describe(setting, key -> secrets.apply(name, key)));
-            });
+        .forEach(node -> {
+          String name = node.path("name").asText();
+          node.path(CONFIG)
+              .path(SETTINGS)
+              .forEach(setting -> describe(setting, key -> secrets.apply(name, key)));
+        });
     tree.set(SPEC, specs.mapper().valueToTree(spec));
     tree.putArray(WARNINGS);
     // These are omitted if they are empty, and documents of earlier versions never have them.

@@ -63,14 +63,13 @@ record WorkloadDocument(
     Map<String, JsonNode> fields = new LinkedHashMap<>();
     object
         .properties()
-        .forEach(
-            field -> {
-              if (field.getKey().equals(from)) {
-                fields.put(to, value);
-              } else {
-                fields.put(field.getKey(), field.getValue());
-              }
-            });
+        .forEach(field -> {
+          if (field.getKey().equals(from)) {
+            fields.put(to, value);
+          } else {
+            fields.put(field.getKey(), field.getValue());
+          }
+        });
     object.removeAll();
     object.setAll(fields);
   }

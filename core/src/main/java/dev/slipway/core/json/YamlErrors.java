@@ -26,12 +26,11 @@ final class YamlErrors {
         .matcher(text)
         .results()
         .findFirst()
-        .map(
-            found ->
-                new MalformedSpecException(
-                    place(UserText.lineAt(text, found.start()), found.group().length()),
-                    "a no-break space, U+00A0",
-                    "a space"));
+        .map(found ->
+            new MalformedSpecException(
+                place(UserText.lineAt(text, found.start()), found.group().length()),
+                "a no-break space, U+00A0",
+                "a space"));
   }
 
   static MalformedSpecException at(Event event, String value, String expectation) {

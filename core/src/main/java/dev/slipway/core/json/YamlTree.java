@@ -247,10 +247,8 @@ final class YamlTree {
 
   private static boolean isBeforeColon(Event key) {
     return key.getEndMark()
-        .filter(
-            end ->
-                end.getPointer() < end.getBuffer().length
-                    && end.getBuffer()[end.getPointer()] == ':')
+        .filter(end ->
+            end.getPointer() < end.getBuffer().length && end.getBuffer()[end.getPointer()] == ':')
         .isPresent();
   }
 

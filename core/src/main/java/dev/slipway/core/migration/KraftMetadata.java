@@ -88,29 +88,26 @@ final class KraftMetadata implements MetadataLogClient.RecordReader {
   /** Returns all entries with their values. */
   Map<MetadataEntry, String> values() {
     Map<MetadataEntry, String> values = new HashMap<>();
-    topics.forEach(
-        (id, topic) -> {
-          byte[] bytes =
-              ByteBuffer.allocate(2 * Long.BYTES)
-                  .putLong(id.getMostSignificantBits())
-                  .putLong(id.getLeastSignificantBits())
-                  .array();
-          values.put(
-              MetadataEntry.topic(topic.name),
-              Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
-          topic.partitions.forEach(
-              (number, partition) -> {
-                values.put(
-                    MetadataEntry.partition(MetadataEntry.Type.REPLICAS, topic.name, number),
-                    partition.replicas());
-                values.put(
-                    MetadataEntry.partition(MetadataEntry.Type.PARTITION_STATE, topic.name, number),
-                    partition.state());
-              });
-        });
-    configs.forEach(
-        (entity, settings) ->
-            settings.forEach((key, value) -> values.put(MetadataEntry.config(entity, key), value)));
+    topics.forEach((id, topic) -> {
+      byte[] bytes =
+          ByteBuffer.allocate(2 * Long.BYTES)
+              .putLong(id.getMostSignificantBits())
+              .putLong(id.getLeastSignificantBits())
+              .array();
+      values.put(
+          MetadataEntry.topic(topic.name),
+          Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+      topic.partitions.forEach((number, partition) -> {
+        values.put(
+            MetadataEntry.partition(MetadataEntry.Type.REPLICAS, topic.name, number),
+            partition.replicas());
+        values.put(
+            MetadataEntry.partition(MetadataEntry.Type.PARTITION_STATE, topic.name, number),
+            partition.state());
+      });
+    });
+    configs.forEach((entity, settings) ->
+        settings.forEach((key, value) -> values.put(MetadataEntry.config(entity, key), value)));
     acls.values().forEach(acl -> values.put(acl, MetadataEntry.PRESENT));
     values.replaceAll((entry, value) -> entry.isEncrypted() ? MetadataEntry.PRESENT : value);
     return values;
@@ -119,11 +116,10 @@ final class KraftMetadata implements MetadataLogClient.RecordReader {
   /** Returns the partitions with a replica that is out of sync, and isn't just being added. */
   List<String> underReplicated() {
     return topics.values().stream()
-        .flatMap(
-            topic ->
-                topic.partitions.entrySet().stream()
-                    .filter(partition -> partition.getValue().isUnderReplicated())
-                    .map(partition -> topic.name + "-" + partition.getKey()))
+        .flatMap(topic ->
+            topic.partitions.entrySet().stream()
+                .filter(partition -> partition.getValue().isUnderReplicated())
+                .map(partition -> topic.name + "-" + partition.getKey()))
         .sorted()
         .toList();
   }

@@ -97,11 +97,10 @@ public record KraftMigration(
    */
   private List<Phase> backward() {
     return MigrationSpec.phaseOf(deployed)
-        .map(
-            begun ->
-                begun == Phase.KRAFT_BROKERS || begun == Phase.BROKER_ROLLBACK
-                    ? List.of(Phase.BROKER_ROLLBACK, Phase.CONTROLLER_REMOVAL)
-                    : List.of(Phase.CONTROLLER_REMOVAL))
+        .map(begun ->
+            begun == Phase.KRAFT_BROKERS || begun == Phase.BROKER_ROLLBACK
+                ? List.of(Phase.BROKER_ROLLBACK, Phase.CONTROLLER_REMOVAL)
+                : List.of(Phase.CONTROLLER_REMOVAL))
         .orElse(List.of());
   }
 

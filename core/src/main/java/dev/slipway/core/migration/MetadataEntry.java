@@ -140,13 +140,11 @@ record MetadataEntry(Type type, String znode, List<String> field) {
   /** Returns the names of these entries by their kinds. */
   static MetadataInventory inventory(Set<MetadataEntry> entries) {
     Map<Kind, Set<String>> names = new EnumMap<>(Kind.class);
-    entries.forEach(
-        entry ->
-            entry
-                .kind()
-                .ifPresent(
-                    kind ->
-                        names.computeIfAbsent(kind, none -> new HashSet<>()).add(entry.name())));
+    entries.forEach(entry ->
+        entry
+            .kind()
+            .ifPresent(
+                kind -> names.computeIfAbsent(kind, none -> new HashSet<>()).add(entry.name())));
     return new MetadataInventory(names);
   }
 

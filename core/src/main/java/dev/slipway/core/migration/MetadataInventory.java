@@ -66,18 +66,12 @@ public record MetadataInventory(Map<Kind, Set<String>> entries) {
 
   private Stream<String> without(MetadataInventory other, String place) {
     return Stream.of(Kind.values())
-        .flatMap(
-            kind ->
-                of(kind).stream()
-                    .filter(entry -> !other.of(kind).contains(entry))
-                    .sorted()
-                    .map(
-                        entry ->
-                            kind.plural
-                                + ": "
-                                + PrintableText.escaped(entry)
-                                + " is only in "
-                                + place));
+        .flatMap(kind ->
+            of(kind).stream()
+                .filter(entry -> !other.of(kind).contains(entry))
+                .sorted()
+                .map(entry ->
+                    kind.plural + ": " + PrintableText.escaped(entry) + " is only in " + place));
   }
 
   /** Returns the number of entries of each kind. */

@@ -68,10 +68,8 @@ final class MigrationChecks {
       }
     }
     Planner.problems(migration.result(), facts).stream()
-        .filter(
-            problem ->
-                problem.severity() == Severity.ERROR
-                    && problem.code() != ProblemCode.KEEPER_CHANGED)
+        .filter(problem ->
+            problem.severity() == Severity.ERROR && problem.code() != ProblemCode.KEEPER_CHANGED)
         .forEach(problems::add);
     return problems;
   }
@@ -103,16 +101,13 @@ final class MigrationChecks {
         .isPresent()) {
       changed.add("kraft.layout");
     }
-    changed.forEach(
-        place ->
-            add(
-                place,
-                "changed",
-                "This option differs from the deployed cluster, but a migration to KRaft permits no other change.",
-                "deploy this change before or after the migration"
-                    + (place.equals("kafka.version")
-                        ? "; upgrade to Kafka 4 only afterwards"
-                        : "")));
+    changed.forEach(place ->
+        add(
+            place,
+            "changed",
+            "This option differs from the deployed cluster, but a migration to KRaft permits no other change.",
+            "deploy this change before or after the migration"
+                + (place.equals("kafka.version") ? "; upgrade to Kafka 4 only afterwards" : "")));
   }
 
   /** Names the storage of nodes without pods, for which unspecified storage is ephemeral. */

@@ -61,9 +61,8 @@ public record Rehearsal(
     failures.forEach(failure -> text.append("\n  - ").append(failure));
     text.append("\nZooKeeper: ").append(before);
     after.ifPresent(kraft -> text.append("\nKRaft: ").append(kraft));
-    durations.forEach(
-        (phase, took) ->
-            text.append("\n").append(phase).append(": ").append(Quantities.elapsed(took)));
+    durations.forEach((phase, took) ->
+        text.append("\n").append(phase).append(": ").append(Quantities.elapsed(took)));
     return text.toString();
   }
 

@@ -83,13 +83,12 @@ record StoreComparison(
             .filter(entry -> !Objects.equals(inKraft.get(entry), inZooKeeper.get(entry)))
             .filter(entry -> lags || !kraft.hasChanged(entry))
             .sorted(Comparator.comparing(MetadataEntry::type).thenComparing(MetadataEntry::name))
-            .map(
-                entry ->
-                    new Difference(
-                        entry,
-                        Optional.ofNullable(inKraft.get(entry)),
-                        Optional.ofNullable(inZooKeeper.get(entry)),
-                        kraft.hasDeleted(entry)))
+            .map(entry ->
+                new Difference(
+                    entry,
+                    Optional.ofNullable(inKraft.get(entry)),
+                    Optional.ofNullable(inZooKeeper.get(entry)),
+                    kraft.hasDeleted(entry)))
             .toList());
   }
 

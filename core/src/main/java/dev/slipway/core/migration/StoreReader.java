@@ -106,9 +106,8 @@ record StoreReader(ClusterPlan plan, Access access) {
     plan.servers().forEach(server -> servers.add(() -> access.server(server.id()).orElseThrow()));
     plan.quorum()
         .find(QuorumPlan.Existing.class)
-        .ifPresent(
-            existing ->
-                existing.servers().forEach(server -> servers.add(() -> access.existing(server))));
+        .ifPresent(existing ->
+            existing.servers().forEach(server -> servers.add(() -> access.existing(server))));
     List<IOException> failures = new ArrayList<>();
     for (Address server : servers) {
       try {

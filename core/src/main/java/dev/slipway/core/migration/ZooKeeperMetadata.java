@@ -134,11 +134,10 @@ public final class ZooKeeperMetadata {
         (path, resource) ->
             resource
                 .path("acls")
-                .forEach(
-                    acl ->
-                        values.put(
-                            new MetadataEntry(MetadataEntry.Type.ACL, path.group(), fieldsOf(acl)),
-                            MetadataEntry.PRESENT)));
+                .forEach(acl ->
+                    values.put(
+                        new MetadataEntry(MetadataEntry.Type.ACL, path.group(), fieldsOf(acl)),
+                        MetadataEntry.PRESENT)));
     return values;
   }
 
@@ -200,28 +199,25 @@ public final class ZooKeeperMetadata {
           }
         });
     copy.keySet()
-        .removeIf(
-            path ->
-                path.equals(CONTROLLER)
-                    || path.startsWith("/brokers/ids/")
-                    || path.startsWith("/config/changes/"));
+        .removeIf(path ->
+            path.equals(CONTROLLER)
+                || path.startsWith("/brokers/ids/")
+                || path.startsWith("/config/changes/"));
     forEach(
         CONFIG,
         (path, entity) -> {
           if (entity.path("config") instanceof ObjectNode config) {
             config
                 .properties()
-                .removeIf(
-                    setting ->
-                        Secrets.isSecret(setting.getKey())
-                            || setting.getKey().equals("metric.reporters"));
+                .removeIf(setting ->
+                    Secrets.isSecret(setting.getKey())
+                        || setting.getKey().equals("metric.reporters"));
             config.properties().stream()
                 .filter(setting -> setting.getKey().startsWith(SCRAM))
-                .forEach(
-                    user ->
-                        user.setValue(
-                            config.textNode(
-                                "salt=AAAA,stored_key=AAAA,server_key=AAAA,iterations=4096")));
+                .forEach(user ->
+                    user.setValue(
+                        config.textNode(
+                            "salt=AAAA,stored_key=AAAA,server_key=AAAA,iterations=4096")));
             copy.put(path.group(), entity.toString());
           }
         });

@@ -132,12 +132,11 @@ final class CopyBuilder implements InvocationHandler {
 
   /** Copies the attributes that aren't set and whose content matches. */
   private void copyUnset(Predicate<Object> matches) {
-    unset.forEach(
-        (name, content) -> {
-          if (matches.test(content)) {
-            SpecAttribute.set(builder, name, content);
-          }
-        });
+    unset.forEach((name, content) -> {
+      if (matches.test(content)) {
+        SpecAttribute.set(builder, name, content);
+      }
+    });
     unset.values().removeIf(matches);
   }
 }

@@ -40,11 +40,10 @@ final class ElementEdits {
     UserSpec added = UserSpec.builder().name(name).build();
     SecuritySpec security =
         spec.security()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "Cluster '%s' isn't secured, so it can't have the user %s.\n  fix: secure the cluster first, with secured()"
-                            .formatted(spec.name(), PrintableText.of(name))));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "Cluster '%s' isn't secured, so it can't have the user %s.\n  fix: secure the cluster first, with secured()"
+                        .formatted(spec.name(), PrintableText.of(name))));
     UserSpec.Builder builder =
         security.users().stream()
             .filter(user -> user.name().equals(added.name()))

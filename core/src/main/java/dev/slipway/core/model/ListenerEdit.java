@@ -19,14 +19,12 @@ final class ListenerEdit {
     ListenerSecuritySpec after = copy.build();
     Optional<Authentication> way =
         changed(before, after, ListenerSecuritySpec::authentication)
-            .or(
-                () ->
-                    changed(before, after, ListenerSecuritySpec::clientCa)
-                        .map(any -> Authentication.EXTERNAL_TLS))
-            .or(
-                () ->
-                    changed(before, after, ListenerSecuritySpec::oauth)
-                        .map(any -> Authentication.OAUTH));
+            .or(() ->
+                changed(before, after, ListenerSecuritySpec::clientCa)
+                    .map(any -> Authentication.EXTERNAL_TLS))
+            .or(() ->
+                changed(before, after, ListenerSecuritySpec::oauth)
+                    .map(any -> Authentication.OAUTH));
     Optional<String> certificate = changed(before, after, ListenerSecuritySpec::certificate);
     Optional<String> issuer = changed(before, after, ListenerSecuritySpec::issuer);
     Optional<String> clusterIssuer = changed(before, after, ListenerSecuritySpec::clusterIssuer);

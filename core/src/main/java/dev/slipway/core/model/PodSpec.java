@@ -88,11 +88,10 @@ public abstract class PodSpec {
     groupId().ifPresent(id -> Require.atLeast(0, "pod.groupId", id));
     gracePeriod()
         .filter(time -> time.toSeconds() < 1)
-        .ifPresent(
-            time -> {
-              throw new InvalidValueException(
-                  "pod.gracePeriod", Quantities.duration(time), "at least one second");
-            });
+        .ifPresent(time -> {
+          throw new InvalidValueException(
+              "pod.gracePeriod", Quantities.duration(time), "at least one second");
+        });
     return SpecAttribute.normalize(this, ImmutablePodSpec.builder());
   }
 

@@ -38,23 +38,22 @@ public final class PrintableText {
   public static String escaped(String text) {
     StringBuilder escaped = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            character -> {
-              switch (character) {
-                case '\n' -> escaped.append("\\n");
-                case '\r' -> escaped.append("\\r");
-                case '\t' -> escaped.append("\\t");
-                default -> {
-                  if (isVisible(character)) {
-                    escaped.appendCodePoint(character);
-                  } else {
-                    for (char unit : Character.toChars(character)) {
-                      escaped.append(String.format(Locale.ROOT, "\\u%04x", (int) unit));
-                    }
-                  }
+        .forEach(character -> {
+          switch (character) {
+            case '\n' -> escaped.append("\\n");
+            case '\r' -> escaped.append("\\r");
+            case '\t' -> escaped.append("\\t");
+            default -> {
+              if (isVisible(character)) {
+                escaped.appendCodePoint(character);
+              } else {
+                for (char unit : Character.toChars(character)) {
+                  escaped.append(String.format(Locale.ROOT, "\\u%04x", (int) unit));
                 }
               }
-            });
+            }
+          }
+        });
     return escaped.toString();
   }
 

@@ -110,12 +110,11 @@ record SpecAttribute(String name, Method accessor) {
 
   private static Method setter(Object builder, String name, Object value) {
     return method(builder, name, 1)
-        .filter(
-            method ->
-                MethodType.methodType(method.getParameterTypes()[0])
-                    .wrap()
-                    .returnType()
-                    .isInstance(value))
+        .filter(method ->
+            MethodType.methodType(method.getParameterTypes()[0])
+                .wrap()
+                .returnType()
+                .isInstance(value))
         .findFirst()
         .orElseThrow();
   }

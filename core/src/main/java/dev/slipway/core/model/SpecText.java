@@ -89,11 +89,10 @@ public record SpecText(String place, TextFormat format, String value) {
     } else if (texts instanceof List<?> list) {
       list.forEach(text -> add(place, format.value(), text, found));
     } else if (texts instanceof Map<?, ?> map) {
-      map.forEach(
-          (key, text) -> {
-            add(place, format.keys(), key, found);
-            add(place + "[" + key + "]", format.value(), text, found);
-          });
+      map.forEach((key, text) -> {
+        add(place, format.keys(), key, found);
+        add(place + "[" + key + "]", format.value(), text, found);
+      });
     } else {
       add(place, format.value(), texts, found);
     }

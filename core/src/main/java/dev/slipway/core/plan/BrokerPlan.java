@@ -40,13 +40,12 @@ public record BrokerPlan(
     return listeners.stream()
         .filter(endpoints -> endpoints.listener().equals(kafkaName))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "listener: "
-                        + PrintableText.of(kafkaName)
-                        + " (expected: one of "
-                        + listeners.stream().map(ListenerEndpoints::listener).toList()
-                        + ")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "listener: "
+                    + PrintableText.of(kafkaName)
+                    + " (expected: one of "
+                    + listeners.stream().map(ListenerEndpoints::listener).toList()
+                    + ")"));
   }
 }

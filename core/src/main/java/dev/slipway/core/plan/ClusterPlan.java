@@ -219,14 +219,13 @@ public record ClusterPlan(
     return workloads.stream()
         .filter(workload -> workload.nodes().stream().anyMatch(its -> its.name().equals(node)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "node: "
-                        + PrintableText.of(node)
-                        + " (expected: one of "
-                        + nodes().stream().map(NodePlan::name).toList()
-                        + ")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "node: "
+                    + PrintableText.of(node)
+                    + " (expected: one of "
+                    + nodes().stream().map(NodePlan::name).toList()
+                    + ")"));
   }
 
   /**
@@ -256,14 +255,13 @@ public record ClusterPlan(
     return listeners.stream()
         .filter(listener -> listener.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "listener: "
-                        + PrintableText.of(name)
-                        + " (expected: one of "
-                        + listeners.stream().map(ListenerPlan::name).toList()
-                        + ")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "listener: "
+                    + PrintableText.of(name)
+                    + " (expected: one of "
+                    + listeners.stream().map(ListenerPlan::name).toList()
+                    + ")"));
   }
 
   /**

@@ -29,11 +29,10 @@ public record ListenerPlan(
   /** Returns the names of the Services that expose the listener. */
   public List<String> services() {
     return allotment.stream()
-        .flatMap(
-            given ->
-                Stream.concat(
-                    given.shares().stream().flatMap(share -> share.service().stream()),
-                    given.bootstrap().map(Allotment.Bootstrap::service).stream()))
+        .flatMap(given ->
+            Stream.concat(
+                given.shares().stream().flatMap(share -> share.service().stream()),
+                given.bootstrap().map(Allotment.Bootstrap::service).stream()))
         .distinct()
         .toList();
   }

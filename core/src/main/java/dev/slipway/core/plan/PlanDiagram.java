@@ -65,12 +65,11 @@ final class PlanDiagram {
     }
     plan.quorum()
         .find(QuorumPlan.Existing.class)
-        .ifPresent(
-            existing ->
-                drawColumn(
-                    "existing ZooKeeper",
-                    existing.servers().stream().map(server -> List.of(server.toString())).toList(),
-                    row));
+        .ifPresent(existing ->
+            drawColumn(
+                "existing ZooKeeper",
+                existing.servers().stream().map(server -> List.of(server.toString())).toList(),
+                row));
     int width = Math.max(left - GAP, MARGIN + CHARACTER * title.length()) + MARGIN;
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%s\" height=\"%s\" viewBox=\"0 0 %s %s\" role=\"img\">\n<title>%s</title>\n%s%s</svg>\n"
         .formatted(width, bottom, width, bottom, PrintableText.markup(title), HEAD, shapes);
@@ -81,11 +80,10 @@ final class PlanDiagram {
             Stream.of("broker " + broker.id()),
             plan.listeners().stream()
                 .filter(listener -> listener.exposure().isPresent())
-                .map(
-                    listener ->
-                        listener.kafkaName()
-                            + " "
-                            + broker.listener(listener.kafkaName()).advertised()))
+                .map(listener ->
+                    listener.kafkaName()
+                        + " "
+                        + broker.listener(listener.kafkaName()).advertised()))
         .toList();
   }
 
@@ -99,14 +97,13 @@ final class PlanDiagram {
     List<String> ports = new ArrayList<>();
     if (node instanceof BrokerPlan broker) {
       plan.listeners()
-          .forEach(
-              listener ->
-                  ports.add(
-                      listener.kafkaName()
-                          + " :"
-                          + broker.listener(listener.kafkaName()).bind().port()
-                          + " "
-                          + listener.security().protocol()));
+          .forEach(listener ->
+              ports.add(
+                  listener.kafkaName()
+                      + " :"
+                      + broker.listener(listener.kafkaName()).bind().port()
+                      + " "
+                      + listener.security().protocol()));
     }
     plan.voters().stream()
         .filter(voter -> voter.id() == node.id())

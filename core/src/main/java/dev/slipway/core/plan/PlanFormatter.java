@@ -71,15 +71,14 @@ final class PlanFormatter {
       rows.add(List.of("id", "server", "clients", "peers", "election"));
       launched
           .servers()
-          .forEach(
-              server ->
-                  rows.add(
-                      List.of(
-                          Integer.toString(server.id()),
-                          server.name(),
-                          server.client().toString(),
-                          Integer.toString(server.peer().port()),
-                          Integer.toString(server.election().port()))));
+          .forEach(server ->
+              rows.add(
+                  List.of(
+                      Integer.toString(server.id()),
+                      server.name(),
+                      server.client().toString(),
+                      Integer.toString(server.peer().port()),
+                      Integer.toString(server.election().port()))));
       appendTable("ZooKeeper", rows);
     } else if (quorum instanceof QuorumPlan.Kraft kraft) {
       List<List<String>> rows = new ArrayList<>();
@@ -209,26 +208,24 @@ final class PlanFormatter {
     plan.monitoring()
         .get()
         .targets()
-        .forEach(
-            target ->
-                targets.add(
-                    List.of(
-                        target.job(),
-                        target.name(),
-                        "http://" + target.endpoint() + MetricsTarget.PATH)));
+        .forEach(target ->
+            targets.add(
+                List.of(
+                    target.job(),
+                    target.name(),
+                    "http://" + target.endpoint() + MetricsTarget.PATH)));
     if (targets.size() > 1) {
       appendTable("Metrics", targets);
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("name", "image", "port"));
     plan.companions()
-        .forEach(
-            workload ->
-                rows.add(
-                    List.of(
-                        workload.name(),
-                        workload.image().isEmpty() ? "chosen by the operator" : workload.image(),
-                        Integer.toString(workload.port().number()))));
+        .forEach(workload ->
+            rows.add(
+                List.of(
+                    workload.name(),
+                    workload.image().isEmpty() ? "chosen by the operator" : workload.image(),
+                    Integer.toString(workload.port().number()))));
     if (rows.size() > 1) {
       appendTable("Monitoring", rows);
     }
@@ -241,34 +238,32 @@ final class PlanFormatter {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("from", "to", "port", "purpose"));
     plan.traffic()
-        .forEach(
-            edge ->
-                rows.add(
-                    List.of(
-                        edge.from().toString(),
-                        edge.to().toString(),
-                        Integer.toString(edge.port()),
-                        edge.reason().words())));
+        .forEach(edge ->
+            rows.add(
+                List.of(
+                    edge.from().toString(),
+                    edge.to().toString(),
+                    Integer.toString(edge.port()),
+                    edge.reason().words())));
     appendTable("Required traffic", rows);
   }
 
   private void appendMesh() {
     plan.mesh()
-        .ifPresent(
-            mesh -> {
-              page.append("\nMesh ").append(mesh.mesh().kind()).append('\n');
-              appendLine("protocol of every port", PortPlan.APP_PROTOCOL);
-              appendLine(
-                  "unauthorized clients are refused by",
-                  mesh.rules().authorizesOnServer()
-                      ? "the server's sidecar"
-                      : "the client's sidecar only");
-              appendLine(
-                  "quorum binds to",
-                  mesh.quorumOnAllAddresses() ? "all addresses" : "the pod's address");
-              appendPorts("ports outside the mesh", plan::excludedPorts);
-              appendPorts("ports that accept plaintext", plan::permissivePorts);
-            });
+        .ifPresent(mesh -> {
+          page.append("\nMesh ").append(mesh.mesh().kind()).append('\n');
+          appendLine("protocol of every port", PortPlan.APP_PROTOCOL);
+          appendLine(
+              "unauthorized clients are refused by",
+              mesh.rules().authorizesOnServer()
+                  ? "the server's sidecar"
+                  : "the client's sidecar only");
+          appendLine(
+              "quorum binds to",
+              mesh.quorumOnAllAddresses() ? "all addresses" : "the pod's address");
+          appendPorts("ports outside the mesh", plan::excludedPorts);
+          appendPorts("ports that accept plaintext", plan::permissivePorts);
+        });
   }
 
   private void appendPorts(String what, Function<Party.Member, List<Integer>> numbers) {

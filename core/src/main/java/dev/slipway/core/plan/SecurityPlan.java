@@ -63,13 +63,12 @@ public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder
     return cluster
         .spec()
         .security()
-        .flatMap(
-            spec ->
-                cluster.listeners().stream()
-                    .map(ListenerPlan::security)
-                    .filter(MutualTls.class::isInstance)
-                    .findFirst()
-                    .map(tls -> new SecurityPlan(cluster, spec, ((MutualTls) tls).folder())));
+        .flatMap(spec ->
+            cluster.listeners().stream()
+                .map(ListenerPlan::security)
+                .filter(MutualTls.class::isInstance)
+                .findFirst()
+                .map(tls -> new SecurityPlan(cluster, spec, ((MutualTls) tls).folder())));
   }
 
   /** Returns the audience that tokens for a cluster must have. */
@@ -160,9 +159,8 @@ public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder
   public boolean anonymousIsAdmin() {
     return spec.allowAnonymous()
         || spec.users().stream()
-            .anyMatch(
-                user ->
-                    user.admin() && user.authentication().equals(Optional.of(Authentication.NONE)));
+            .anyMatch(user ->
+                user.admin() && user.authentication().equals(Optional.of(Authentication.NONE)));
   }
 
   /**
@@ -187,32 +185,30 @@ public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder
 
     List<UserPlan> users =
         of(cluster)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "Cluster '"
-                            + cluster.name()
-                            + "' isn't secured, so it has no user "
-                            + PrintableText.of(name)
-                            + ".\n  fix: add the user with secured(...)"))
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "Cluster '"
+                        + cluster.name()
+                        + "' isn't secured, so it has no user "
+                        + PrintableText.of(name)
+                        + ".\n  fix: add the user with secured(...)"))
             .users();
     return users.stream()
         .filter(user -> user.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    users.isEmpty()
-                        ? "Cluster '"
-                            + cluster.name()
-                            + "' has no users.\n  fix: add the user "
-                            + PrintableText.of(name)
-                            + " in secured(...)"
-                        : "user: "
-                            + PrintableText.of(name)
-                            + " (expected: one of "
-                            + users.stream().map(UserPlan::name).toList()
-                            + ")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                users.isEmpty()
+                    ? "Cluster '"
+                        + cluster.name()
+                        + "' has no users.\n  fix: add the user "
+                        + PrintableText.of(name)
+                        + " in secured(...)"
+                    : "user: "
+                        + PrintableText.of(name)
+                        + " (expected: one of "
+                        + users.stream().map(UserPlan::name).toList()
+                        + ")"));
   }
 
   /**

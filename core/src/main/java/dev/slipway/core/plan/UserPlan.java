@@ -81,9 +81,8 @@ public record UserPlan(
       }
     }
     return users.stream()
-        .map(
-            user ->
-                of(user, spec.security().flatMap(security -> qualifier(user, security)), listeners))
+        .map(user ->
+            of(user, spec.security().flatMap(security -> qualifier(user, security)), listeners))
         .toList();
   }
 
@@ -98,11 +97,10 @@ public record UserPlan(
             .or(() -> user.serviceAccount().map(account -> Authentication.SERVICE_ACCOUNT_TOKEN))
             .or(() -> user.subject().map(subject -> Authentication.EXTERNAL_TLS))
             .map(Set::of)
-            .orElseGet(
-                () ->
-                    Stream.of(Authentication.MUTUAL_TLS, Authentication.SCRAM_SHA_512)
-                        .filter(way -> isAccepted(way, listeners))
-                        .collect(Collectors.toSet()));
+            .orElseGet(() ->
+                Stream.of(Authentication.MUTUAL_TLS, Authentication.SCRAM_SHA_512)
+                    .filter(way -> isAccepted(way, listeners))
+                    .collect(Collectors.toSet()));
     String principal =
         user.serviceAccount()
             .map(account -> "system:serviceaccount:" + account.namespace() + ":" + account.name())

@@ -133,17 +133,16 @@ final class BrokerPlanner {
     }
     config.defaults(defaults).target(ofTarget, inputs.facts().target()).user(userSettings);
     RetentionUnits.protection(inputs.spec().kafka())
-        .ifPresent(
-            millis ->
-                config.defaults(
-                    List.of(
-                        new PlannedSetting(
-                            RetentionUnits.MILLIS,
-                            millis,
-                            PlannedSetting.Origin.DEFAULT,
-                            "this version can forget a retention in other units ("
-                                + KafkaDefect.RETENTION_RESET.id()
-                                + ")"))));
+        .ifPresent(millis ->
+            config.defaults(
+                List.of(
+                    new PlannedSetting(
+                        RetentionUnits.MILLIS,
+                        millis,
+                        PlannedSetting.Origin.DEFAULT,
+                        "this version can forget a retention in other units ("
+                            + KafkaDefect.RETENTION_RESET.id()
+                            + ")"))));
     return file(config.settings(), endpoints);
   }
 

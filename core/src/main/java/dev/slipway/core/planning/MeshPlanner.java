@@ -29,32 +29,31 @@ final class MeshPlanner {
       List<EntrancePlan> exposedPorts) {
     return inputs
         .mesh()
-        .map(
-            mesh -> {
-              List<Integer> external =
-                  Stream.of(
-                          listeners.stream()
-                              .filter(listener -> listener.audience() == Audience.OUTSIDERS)
-                              .filter(listener -> !listener.forwarded())
-                              .map(ListenerPlan::port),
-                          externallyScrapedPorts(inputs, monitoring),
-                          exposedPorts.stream()
-                              .filter(exposedPort -> !exposedPort.needs().forwarded())
-                              .flatMap(exposedPort -> exposedPort.gates().stream())
-                              .map(EntrancePlan.Gate::port))
-                      .flatMap(ports -> ports)
-                      .distinct()
-                      .toList();
-              MeshRules rules = inputs.rules().orElseThrow();
-              boolean excluded = rules.outsiders() == Outsiders.PORT_EXCLUDED;
-              return new MeshPlan(
-                  mesh,
-                  rules,
-                  excluded ? external : List.of(),
-                  excluded ? List.of() : external,
-                  ZooKeeperServerPlanner.bindsAllAddresses(inputs),
-                  inputs.facts() instanceof KubernetesFacts facts ? facts.servedKinds() : Set.of());
-            });
+        .map(mesh -> {
+          List<Integer> external =
+              Stream.of(
+                      listeners.stream()
+                          .filter(listener -> listener.audience() == Audience.OUTSIDERS)
+                          .filter(listener -> !listener.forwarded())
+                          .map(ListenerPlan::port),
+                      externallyScrapedPorts(inputs, monitoring),
+                      exposedPorts.stream()
+                          .filter(exposedPort -> !exposedPort.needs().forwarded())
+                          .flatMap(exposedPort -> exposedPort.gates().stream())
+                          .map(EntrancePlan.Gate::port))
+                  .flatMap(ports -> ports)
+                  .distinct()
+                  .toList();
+          MeshRules rules = inputs.rules().orElseThrow();
+          boolean excluded = rules.outsiders() == Outsiders.PORT_EXCLUDED;
+          return new MeshPlan(
+              mesh,
+              rules,
+              excluded ? external : List.of(),
+              excluded ? List.of() : external,
+              ZooKeeperServerPlanner.bindsAllAddresses(inputs),
+              inputs.facts() instanceof KubernetesFacts facts ? facts.servedKinds() : Set.of());
+        });
   }
 
   private static Stream<Integer> externallyScrapedPorts(

@@ -56,22 +56,20 @@ final class MonitoringPlanner {
   private List<CompanionPlan> workloads() {
     List<CompanionPlan> monitoringWorkloads = new ArrayList<>();
     spec.consumerLag()
-        .map(
-            lag ->
-                workload(
-                    CompanionPlan.Role.LAG_EXPORTER,
-                    lag.version(),
-                    image(lag),
-                    new PortPlan(MonitoringPlan.PORT, KubernetesPorts.LAG_EXPORTER, "metrics")))
+        .map(lag ->
+            workload(
+                CompanionPlan.Role.LAG_EXPORTER,
+                lag.version(),
+                image(lag),
+                new PortPlan(MonitoringPlan.PORT, KubernetesPorts.LAG_EXPORTER, "metrics")))
         .ifPresent(monitoringWorkloads::add);
     spec.prometheus()
-        .map(
-            prometheus ->
-                workload(
-                    CompanionPlan.Role.PROMETHEUS,
-                    prometheus.version(),
-                    image(prometheus),
-                    new PortPlan("tcp-web", KubernetesPorts.PROMETHEUS, "queries")))
+        .map(prometheus ->
+            workload(
+                CompanionPlan.Role.PROMETHEUS,
+                prometheus.version(),
+                image(prometheus),
+                new PortPlan("tcp-web", KubernetesPorts.PROMETHEUS, "queries")))
         .ifPresent(monitoringWorkloads::add);
     return monitoringWorkloads;
   }
@@ -97,16 +95,14 @@ final class MonitoringPlanner {
 
   private static List<MetricsTarget> nodes(WorkloadPlan workload) {
     return workload.port(MonitoringPlan.PORT).stream()
-        .flatMap(
-            port ->
-                workload.nodes().stream()
-                    .map(
-                        node ->
-                            new MetricsTarget(
-                                workload.role().word(),
-                                node.name(),
-                                new Endpoint(node.host(), port.number()),
-                                proof(workload.role()))))
+        .flatMap(port ->
+            workload.nodes().stream()
+                .map(node ->
+                    new MetricsTarget(
+                        workload.role().word(),
+                        node.name(),
+                        new Endpoint(node.host(), port.number()),
+                        proof(workload.role()))))
         .toList();
   }
 

@@ -97,41 +97,33 @@ final class TrafficPlanner {
     for (WorkloadPlan workload : workloads) {
       workload
           .port(MonitoringPlan.PORT)
-          .ifPresent(
-              port ->
-                  addScrapeEdges(
-                      scrapers,
-                      new Party.Nodes(workload.role(), workload.identity()),
-                      port.number()));
+          .ifPresent(port ->
+              addScrapeEdges(
+                  scrapers, new Party.Nodes(workload.role(), workload.identity()), port.number()));
     }
     plan.companion(CompanionPlan.Role.LAG_EXPORTER)
-        .ifPresent(
-            exporter -> {
-              addEdge(
-                  exporter.party(),
-                  brokers,
-                  inputs.security().isPresent()
-                      ? ListenerPlanner.interBroker(inputs, listeners).port()
-                      : inputs.spec().kafka().clientPort(),
-                  Reason.CLIENT);
-              addScrapeEdges(scrapers, exporter.party(), exporter.port().number());
-            });
+        .ifPresent(exporter -> {
+          addEdge(
+              exporter.party(),
+              brokers,
+              inputs.security().isPresent()
+                  ? ListenerPlanner.interBroker(inputs, listeners).port()
+                  : inputs.spec().kafka().clientPort(),
+              Reason.CLIENT);
+          addScrapeEdges(scrapers, exporter.party(), exporter.port().number());
+        });
     plan.companion(CompanionPlan.Role.PROMETHEUS)
-        .ifPresent(
-            prometheus -> {
-              for (ServiceAccount reader : specified.prometheus().orElseThrow().readers()) {
-                addEdge(
-                    new Party.Peer(reader),
-                    prometheus.party(),
-                    prometheus.port().number(),
-                    Reason.CLIENT);
-              }
-              addEdge(
-                  new Party.Machine(),
-                  prometheus.party(),
-                  prometheus.port().number(),
-                  Reason.PROBE);
-            });
+        .ifPresent(prometheus -> {
+          for (ServiceAccount reader : specified.prometheus().orElseThrow().readers()) {
+            addEdge(
+                new Party.Peer(reader),
+                prometheus.party(),
+                prometheus.port().number(),
+                Reason.CLIENT);
+          }
+          addEdge(
+              new Party.Machine(), prometheus.party(), prometheus.port().number(), Reason.PROBE);
+        });
   }
 
   /** Permits the scrapers to read a metrics port, and Slipway to verify it. */

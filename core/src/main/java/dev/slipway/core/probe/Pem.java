@@ -149,13 +149,12 @@ public final class Pem {
             .map(name -> Pattern.compile(Pattern.quote(name).replace("*", "\\E[^.]*\\Q")))
             .toList();
     return hosts.stream()
-        .filter(
-            host ->
-                host.matches("[0-9.]+|.*:.*")
-                    ? !addresses.contains(canonical(host))
-                    : !names.contains(canonical(host))
-                        && wildcards.stream()
-                            .noneMatch(name -> name.matcher(canonical(host)).matches()))
+        .filter(host ->
+            host.matches("[0-9.]+|.*:.*")
+                ? !addresses.contains(canonical(host))
+                : !names.contains(canonical(host))
+                    && wildcards.stream()
+                        .noneMatch(name -> name.matcher(canonical(host)).matches()))
         .toList();
   }
 

@@ -61,19 +61,17 @@ final class VerificationText {
   private static String passedLines(List<ProbeResult> results) {
     List<Row> rows = new ArrayList<>();
     byKind(results, Outcome.PASSED)
-        .forEach(
-            (probe, passed) -> {
-              long all = results.stream().filter(result -> result.probe().equals(probe)).count();
-              rows.add(new Row(probe, passed.size() + " of " + all, summary(passed)));
-            });
+        .forEach((probe, passed) -> {
+          long all = results.stream().filter(result -> result.probe().equals(probe)).count();
+          rows.add(new Row(probe, passed.size() + " of " + all, summary(passed)));
+        });
     return rows.stream()
-        .map(
-            row ->
-                LINE
-                    + "ok    "
-                    + cell(row, rows, Row::probe)
-                    + cell(row, rows, Row::count)
-                    + row.summary())
+        .map(row ->
+            LINE
+                + "ok    "
+                + cell(row, rows, Row::probe)
+                + cell(row, rows, Row::count)
+                + row.summary())
         .collect(Collectors.joining());
   }
 
@@ -108,9 +106,8 @@ final class VerificationText {
       }
     }
     Map<List<String>, List<String>> namesByBrokers = new LinkedHashMap<>();
-    brokersByName.forEach(
-        (name, brokers) ->
-            namesByBrokers.computeIfAbsent(brokers, ids -> new ArrayList<>()).add(name));
+    brokersByName.forEach((name, brokers) ->
+        namesByBrokers.computeIfAbsent(brokers, ids -> new ArrayList<>()).add(name));
     return namesByBrokers.entrySet().stream()
         .map(group -> ShortList.of(group.getValue(), MAX_NAMES) + ofBrokers(group.getKey()))
         .collect(Collectors.joining("; "));

@@ -76,15 +76,14 @@ public final class ZooKeeperClient implements Closeable {
           new ZooKeeperClient(
               security.encrypts() ? TlsSockets.over(socket, server.host(), security) : socket,
               chroot);
-      client.send(
-          connect -> {
-            connect.writeInt(0); // protocol version
-            connect.writeLong(0); // last transaction
-            connect.writeInt(TimeLimit.millis(RESPONSE));
-            connect.writeLong(0); // session id
-            writeText(connect, "\0".repeat(PASSWORD_BYTES));
-            connect.writeBoolean(false); // read-only
-          });
+      client.send(connect -> {
+        connect.writeInt(0); // protocol version
+        connect.writeLong(0); // last transaction
+        connect.writeInt(TimeLimit.millis(RESPONSE));
+        connect.writeLong(0); // session id
+        writeText(connect, "\0".repeat(PASSWORD_BYTES));
+        connect.writeBoolean(false); // read-only
+      });
       client.receive();
       client.request(SYNC, List.of("/cluster"), (path, request) -> {});
       return client;
@@ -109,12 +108,11 @@ public final class ZooKeeperClient implements Closeable {
               GET_CHILDREN,
               level.stream().filter(path -> znodes.containsKey(path)).toList(),
               noWatch)
-          .forEach(
-              (path, response) -> {
-                for (int left = response.getInt(); left > 0; left--) {
-                  children.add(path + "/" + readText(response));
-                }
-              });
+          .forEach((path, response) -> {
+            for (int left = response.getInt(); left > 0; left--) {
+              children.add(path + "/" + readText(response));
+            }
+          });
       level = children;
     }
     return znodes;
@@ -187,13 +185,12 @@ public final class ZooKeeperClient implements Closeable {
     for (int first = 0; first < paths.size(); first += BATCH) {
       List<String> batch = paths.subList(first, Math.min(paths.size(), first + BATCH));
       for (String path : batch) {
-        send(
-            request -> {
-              request.writeInt(1); // request id; responses come in order
-              request.writeInt(operation);
-              writeText(request, chroot + path);
-              arguments.write(path, request);
-            });
+        send(request -> {
+          request.writeInt(1); // request id; responses come in order
+          request.writeInt(operation);
+          writeText(request, chroot + path);
+          arguments.write(path, request);
+        });
       }
       for (String path : batch) {
         ByteBuffer response = receive().position(Integer.BYTES + Long.BYTES);
@@ -243,11 +240,10 @@ public final class ZooKeeperClient implements Closeable {
   @Override
   public void close() throws IOException {
     try (socket) {
-      send(
-          request -> {
-            request.writeInt(1);
-            request.writeInt(CLOSE);
-          });
+      send(request -> {
+        request.writeInt(1);
+        request.writeInt(CLOSE);
+      });
       out.flush();
     }
   }

@@ -84,19 +84,18 @@ public final class MissingReplicas {
       }
     }
     Map<String, Integer> wanted = new TreeMap<>();
-    fewest.forEach(
-        (topic, replicas) -> {
-          boolean ownMinimum = withOwnMinimum.contains(topic);
-          int needed =
-              Math.min(
-                  racks.size(),
-                  Math.max(
-                      configured(topic, replicas),
-                      ownMinimum || replicas == 1 ? replicas : number(MINIMUM) + 1));
-          if (needed > replicas) {
-            wanted.put(topic, Math.max(needed, most.getOrDefault(topic, needed)));
-          }
-        });
+    fewest.forEach((topic, replicas) -> {
+      boolean ownMinimum = withOwnMinimum.contains(topic);
+      int needed =
+          Math.min(
+              racks.size(),
+              Math.max(
+                  configured(topic, replicas),
+                  ownMinimum || replicas == 1 ? replicas : number(MINIMUM) + 1));
+      if (needed > replicas) {
+        wanted.put(topic, Math.max(needed, most.getOrDefault(topic, needed)));
+      }
+    });
     return ReplicaSpread.copied(partitions, racks, wanted);
   }
 
@@ -109,14 +108,13 @@ public final class MissingReplicas {
    */
   public Set<String> withOutdatedMinimum(Set<String> withOwnMinimum) {
     Set<String> outdated = new TreeSet<>();
-    MINIMUMS_OF_KAFKA.forEach(
-        (topic, setting) -> {
-          if (withOwnMinimum.contains(topic)
-              && number(MINIMUM) > 0
-              && number(setting) == number(MINIMUM)) {
-            outdated.add(topic);
-          }
-        });
+    MINIMUMS_OF_KAFKA.forEach((topic, setting) -> {
+      if (withOwnMinimum.contains(topic)
+          && number(MINIMUM) > 0
+          && number(setting) == number(MINIMUM)) {
+        outdated.add(topic);
+      }
+    });
     return outdated;
   }
 

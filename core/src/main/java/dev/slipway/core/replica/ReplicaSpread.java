@@ -119,13 +119,12 @@ public final class ReplicaSpread {
           racks.keySet().stream()
               .filter(broker -> !brokers.contains(broker))
               .min(fewest(broker -> sharing(broker, brokers), held))
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          partition
-                              + " can't have more replicas than there are brokers (expected: at most "
-                              + racks.size()
-                              + " replicas)")));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      partition
+                          + " can't have more replicas than there are brokers (expected: at most "
+                          + racks.size()
+                          + " replicas)")));
     }
   }
 
@@ -141,10 +140,9 @@ public final class ReplicaSpread {
   public static List<PartitionReplicas> copied(
       List<PartitionReplicas> partitions, Map<Integer, String> racks, Map<String, Integer> copies) {
     ReplicaSpread spread = new ReplicaSpread(partitions, racks);
-    spread.partitions.replaceAll(
-        partition ->
-            spread.copied(
-                partition, copies.getOrDefault(partition.topic(), partition.brokers().size())));
+    spread.partitions.replaceAll(partition ->
+        spread.copied(
+            partition, copies.getOrDefault(partition.topic(), partition.brokers().size())));
     return spread.changedFrom(partitions);
   }
 
@@ -243,12 +241,11 @@ public final class ReplicaSpread {
     return partitions.stream()
         .filter(
             partition -> partition.brokers().contains(from) && !partition.brokers().contains(to))
-        .filter(
-            partition -> {
-              List<Integer> others = new ArrayList<>(partition.brokers());
-              others.remove(from);
-              return sharing(to, others) <= sharing(from, others);
-            })
+        .filter(partition -> {
+          List<Integer> others = new ArrayList<>(partition.brokers());
+          others.remove(from);
+          return sharing(to, others) <= sharing(from, others);
+        })
         .min(Comparator.comparingLong(PartitionReplicas::bytes));
   }
 
@@ -288,11 +285,10 @@ public final class ReplicaSpread {
           shared == 0
               ? Optional.empty()
               : racks.keySet().stream()
-                  .filter(
-                      broker ->
-                          !brokers.contains(broker)
-                              && !racks.getOrDefault(broker, "").isEmpty()
-                              && sharing(broker, others) < shared)
+                  .filter(broker ->
+                      !brokers.contains(broker)
+                          && !racks.getOrDefault(broker, "").isEmpty()
+                          && sharing(broker, others) < shared)
                   .min(fewest(broker -> sharing(broker, others), held));
       if (better.isPresent()) {
         brokers.set(index, better.get());

@@ -211,12 +211,11 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
     List<String> errors =
         request(
             all.stream()
-                .filter(
-                    one ->
-                        Optional.ofNullable(
-                                settings.getOrDefault(one.broker, Map.of()).get(one.setting()))
-                            .filter(ClusterAdmin.SettingInForce::changed)
-                            .isPresent())
+                .filter(one ->
+                    Optional.ofNullable(
+                            settings.getOrDefault(one.broker, Map.of()).get(one.setting()))
+                        .filter(ClusterAdmin.SettingInForce::changed)
+                        .isPresent())
                 .toList(),
             false);
     if (!errors.isEmpty()) {
@@ -241,14 +240,13 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
                   : Optional.empty());
     }
     List<String> errors = new ArrayList<>();
-    settings.forEach(
-        (broker, paths) -> {
-          try {
-            admin.change(broker, paths, RESPONSE);
-          } catch (IllegalStateException e) {
-            errors.add(String.valueOf(e.getMessage()));
-          }
-        });
+    settings.forEach((broker, paths) -> {
+      try {
+        admin.change(broker, paths, RESPONSE);
+      } catch (IllegalStateException e) {
+        errors.add(String.valueOf(e.getMessage()));
+      }
+    });
     return errors;
   }
 }

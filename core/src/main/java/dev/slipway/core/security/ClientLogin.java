@@ -89,19 +89,15 @@ public record ClientLogin(String user, ListenerPlan listener) {
         preferred.stream()
             .filter(accepts)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "listener: "
-                            + preferred.get(0).name()
-                            + " (expected: one that accepts the credentials of "
-                            + user
-                            + ": "
-                            + plan.listeners().stream()
-                                .filter(accepts)
-                                .map(ListenerPlan::name)
-                                .toList()
-                            + ")")));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "listener: "
+                        + preferred.get(0).name()
+                        + " (expected: one that accepts the credentials of "
+                        + user
+                        + ": "
+                        + plan.listeners().stream().filter(accepts).map(ListenerPlan::name).toList()
+                        + ")")));
   }
 
   /**

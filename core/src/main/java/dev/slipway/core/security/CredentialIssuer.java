@@ -171,9 +171,8 @@ public final class CredentialIssuer {
                 existing
                     .find(file)
                     .map(factory::read)
-                    .orElseGet(
-                        () ->
-                            factory.create(kind + " " + generation + " " + plan.cluster().name())));
+                    .orElseGet(() ->
+                        factory.create(kind + " " + generation + " " + plan.cluster().name())));
     files.computeIfAbsent(file, missing -> existing.find(file).orElseGet(authority::export));
     return authority;
   }

@@ -78,43 +78,40 @@ public record Credentials(Map<String, String> files) {
     if (security.accepts(Authentication.MUTUAL_TLS)
         || security.accepts(Authentication.EXTERNAL_TLS)) {
       find(user + CERTIFICATE)
-          .ifPresent(
-              pem ->
-                  settings.putAll(
-                      Map.of(
-                          "ssl.keystore.type",
-                          "PEM",
-                          "ssl.keystore.key",
-                          Pem.keyText(pem),
-                          "ssl.keystore.certificate.chain",
-                          Pem.certificateText(pem))));
+          .ifPresent(pem ->
+              settings.putAll(
+                  Map.of(
+                      "ssl.keystore.type",
+                      "PEM",
+                      "ssl.keystore.key",
+                      Pem.keyText(pem),
+                      "ssl.keystore.certificate.chain",
+                      Pem.certificateText(pem))));
     }
     if (security.accepts(Authentication.SCRAM_SHA_512)) {
       find(user + PASSWORD)
-          .ifPresent(
-              password ->
-                  settings.putAll(
-                      Map.of(
-                          "sasl.mechanism",
-                          "SCRAM-SHA-512",
-                          "sasl.jaas.config",
-                          localJaasConfig(user, password))));
+          .ifPresent(password ->
+              settings.putAll(
+                  Map.of(
+                      "sasl.mechanism",
+                      "SCRAM-SHA-512",
+                      "sasl.jaas.config",
+                      localJaasConfig(user, password))));
     }
     if (security.accepts(Authentication.SERVICE_ACCOUNT_TOKEN)
         || security.accepts(Authentication.OAUTH)) {
       find(user + TOKEN)
-          .ifPresent(
-              token ->
-                  settings.putAll(
-                      Map.of(
-                          "sasl.mechanism",
-                          "OAUTHBEARER",
-                          "sasl.login.callback.handler.class",
-                          "dev.slipway.verify.TokenLoginCallbackHandler",
-                          "sasl.jaas.config",
-                          "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required token="
-                              + quoted(token)
-                              + ";")));
+          .ifPresent(token ->
+              settings.putAll(
+                  Map.of(
+                      "sasl.mechanism",
+                      "OAUTHBEARER",
+                      "sasl.login.callback.handler.class",
+                      "dev.slipway.verify.TokenLoginCallbackHandler",
+                      "sasl.jaas.config",
+                      "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required token="
+                          + quoted(token)
+                          + ";")));
     }
     return new ListenerSecurity.WithCredentials(security.protocol(), settings);
   }

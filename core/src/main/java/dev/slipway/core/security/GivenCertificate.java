@@ -79,15 +79,13 @@ public final class GivenCertificate {
       return new GivenCertificate(
           keyStore,
           Stream.of(trust.getAcceptedIssuers())
-              .filter(
-                  root ->
-                      !ca.isBlank()
-                          || certificates.stream()
-                              .anyMatch(
-                                  issued ->
-                                      issued
-                                          .getIssuerX500Principal()
-                                          .equals(root.getSubjectX500Principal())))
+              .filter(root ->
+                  !ca.isBlank()
+                      || certificates.stream()
+                          .anyMatch(issued ->
+                              issued
+                                  .getIssuerX500Principal()
+                                  .equals(root.getSubjectX500Principal())))
               .map(Pem::text)
               .sorted()
               .collect(Collectors.joining()));

@@ -33,12 +33,11 @@ public final class NameSuggestion {
   public NameSuggestion(Collection<String> names) {
     names.stream()
         .sorted()
-        .forEach(
-            name -> {
-              namesByDotted.putIfAbsent(dotted(name), name);
-              namesByLetters.putIfAbsent(letters(name), name);
-              namesByWords.putIfAbsent(words(name), name);
-            });
+        .forEach(name -> {
+          namesByDotted.putIfAbsent(dotted(name), name);
+          namesByLetters.putIfAbsent(letters(name), name);
+          namesByWords.putIfAbsent(words(name), name);
+        });
   }
 
   /**
@@ -51,10 +50,8 @@ public final class NameSuggestion {
         namesByLetters.getOrDefault(letters(name), namesByLetters.get(letters(bare)));
     return Optional.ofNullable(sameLetters)
         .or(() -> Optional.ofNullable(namesByWords.get(words(bare))))
-        .or(
-            () ->
-                nearestByEdits(
-                    Stream.of(name, bare).distinct().map(NameSuggestion::dotted).toList()));
+        .or(() ->
+            nearestByEdits(Stream.of(name, bare).distinct().map(NameSuggestion::dotted).toList()));
   }
 
   private Optional<String> nearestByEdits(List<String> forms) {

@@ -141,12 +141,11 @@ public interface Deployment extends AutoCloseable {
     return plan()
         .quorum()
         .zookeeperConnect()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "cluster "
-                        + plan().name()
-                        + " has no ZooKeeper, since it uses KRaft\n  fix: connect to bootstrapServers(), or specify the cluster with zookeeper(...)"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "cluster "
+                    + plan().name()
+                    + " has no ZooKeeper, since it uses KRaft\n  fix: connect to bootstrapServers(), or specify the cluster with zookeeper(...)"));
   }
 
   /**
@@ -272,12 +271,8 @@ public interface Deployment extends AutoCloseable {
     Map<Integer, String> racks = new TreeMap<>();
     plan()
         .brokers()
-        .forEach(
-            broker ->
-                broker
-                    .config()
-                    .value(Racks.SETTING)
-                    .ifPresent(value -> racks.put(broker.id(), value)));
+        .forEach(broker ->
+            broker.config().value(Racks.SETTING).ifPresent(value -> racks.put(broker.id(), value)));
     return Racks.brokers(racks, rack).stream().map(this::broker).toList();
   }
 

@@ -12,17 +12,16 @@ final class NodeSearch {
         .filter(node -> node.role() == role && node.id() == id)
         .findFirst()
         .<ClusterNode>map(node -> node)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    role.word()
-                        + ": "
-                        + id
-                        + " (expected: one of "
-                        + nodes.stream()
-                            .filter(node -> node.role() == role)
-                            .map(ClusterNode::id)
-                            .toList()
-                        + ")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                role.word()
+                    + ": "
+                    + id
+                    + " (expected: one of "
+                    + nodes.stream()
+                        .filter(node -> node.role() == role)
+                        .map(ClusterNode::id)
+                        .toList()
+                    + ")"));
   }
 }

@@ -15,16 +15,15 @@ class ConfigurationPropertyTest {
     assertThat(Files.readAllLines(DOCUMENTATION).stream().filter(line -> line.startsWith("| `")))
         .containsExactlyElementsOf(
             ConfigurationProperty.all().stream()
-                .map(
-                    property ->
-                        "| `%s` | `%s` | %s | %s |"
-                            .formatted(
-                                property.name(),
-                                ConfigurationProperty.variable(property.name()),
-                                property.description(),
-                                property.defaultValue().equals("")
-                                    ? "none"
-                                    : "`" + property.defaultValue() + "`"))
+                .map(property ->
+                    "| `%s` | `%s` | %s | %s |"
+                        .formatted(
+                            property.name(),
+                            ConfigurationProperty.variable(property.name()),
+                            property.description(),
+                            property.defaultValue().equals("")
+                                ? "none"
+                                : "`" + property.defaultValue() + "`"))
                 .toList());
   }
 }

@@ -73,16 +73,15 @@ class ConfigurationTest {
             Map.entry(ConfigurationProperty.KAFKA_VERSION, "3.7.2"));
 
     assertThat(values.keySet()).containsExactlyInAnyOrderElementsOf(ConfigurationProperty.all());
-    values.forEach(
-        (property, value) -> {
-          Map<String, String> named = Map.of(property.name(), value);
-          String variable = ConfigurationProperty.variable(property.name());
-          assertThat(configuration(named, Map.of(), Map.of()).value(property))
-              .hasToString(value)
-              .isNotEqualTo(property.defaultValue())
-              .isEqualTo(configuration(Map.of(), Map.of(variable, value), Map.of()).value(property))
-              .isEqualTo(configuration(Map.of(), Map.of(), named).value(property));
-        });
+    values.forEach((property, value) -> {
+      Map<String, String> named = Map.of(property.name(), value);
+      String variable = ConfigurationProperty.variable(property.name());
+      assertThat(configuration(named, Map.of(), Map.of()).value(property))
+          .hasToString(value)
+          .isNotEqualTo(property.defaultValue())
+          .isEqualTo(configuration(Map.of(), Map.of(variable, value), Map.of()).value(property))
+          .isEqualTo(configuration(Map.of(), Map.of(), named).value(property));
+    });
     assertThat(ConfigurationProperty.variable(K3S_IMAGE.name())).isEqualTo("SLIPWAY_K3S_IMAGE");
     assertThat(ConfigurationProperty.variable(KEEP_ON_FAILURE.name()))
         .isEqualTo("SLIPWAY_KEEP_ON_FAILURE");

@@ -76,9 +76,8 @@ class PipelineFilesTest {
   void namesTemplateOnlyIfItIsTheCause() {
     assertThatThrownBy(() -> JSON.read("{{- if .Values.on }}\n" + START + "{{- end }}\n"))
         .hasMessageStartingWith("line 1: an action of a template");
-    assertThatThrownBy(
-            () ->
-                JSON.read(START + "    {{- if .Values.v }}\n    version: 3.9.2\n    {{- end }}\n"))
+    assertThatThrownBy(() ->
+            JSON.read(START + "    {{- if .Values.v }}\n    version: 3.9.2\n    {{- end }}\n"))
         .hasMessageStartingWith("line 6: an action of a template");
 
     String withText = START + "  annotations:\n    alert: |\n      {{ .Labels }}\n";
@@ -131,10 +130,9 @@ class PipelineFilesTest {
 
   @Test
   void namesCommaInBraces() {
-    assertThatThrownBy(
-            () ->
-                JSON.read(
-                    START + "    topics: [{name: a, settings: {cleanup.policy: compact,delete}}]"))
+    assertThatThrownBy(() ->
+            JSON.read(
+                START + "    topics: [{name: a, settings: {cleanup.policy: compact,delete}}]"))
         .hasMessageContaining("quotes around a value with a comma")
         .hasMessageNotContaining("leave the property out");
     assertThatThrownBy(() -> JSON.read(START + "    topics: [{name: a, partitions: }]"))

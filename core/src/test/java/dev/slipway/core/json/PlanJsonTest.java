@@ -32,12 +32,11 @@ class PlanJsonTest {
     return ClusterSpec.builder()
         .name("c")
         .zookeeper(zookeeper -> zookeeper.servers(servers))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(brokers)
-                    .setting("ssl.keystore.password", SECRET)
-                    .topic("t", topic -> topic.partitions(3).setting("retention.ms", "1000")));
+        .kafka(kafka ->
+            kafka
+                .brokers(brokers)
+                .setting("ssl.keystore.password", SECRET)
+                .topic("t", topic -> topic.partitions(3).setting("retention.ms", "1000")));
   }
 
   private static ClusterPlan planned(ClusterSpec.Builder spec) {
@@ -96,9 +95,8 @@ class PlanJsonTest {
     assertThat(document).doesNotContain(SECRET);
     assertThat(JSON.read(document, plan.spec(), (node, key) -> Optional.empty()).brokers())
         .isNotEmpty()
-        .allSatisfy(
-            broker ->
-                assertThat(broker.config().value("ssl.keystore.password")).contains(Secrets.MASK));
+        .allSatisfy(broker ->
+            assertThat(broker.config().value("ssl.keystore.password")).contains(Secrets.MASK));
   }
 
   private static ClusterPlan withoutWarnings(ClusterPlan plan) {

@@ -255,14 +255,13 @@ class SpecJsonTest {
         .isEqualTo(
             ClusterSpec.builder()
                 .zookeeper(zookeeper -> zookeeper.servers(3).setting("tickTime", "3000"))
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(3)
-                            .resources(r -> r.memory("2Gi").heap("1536Mi").cpu("500m"))
-                            .setting("log.retention.hours", "168")
-                            .setting("auto.create.topics.enable", "false")
-                            .topic("a", topic -> topic.setting("retention.ms", "-1")))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(3)
+                        .resources(r -> r.memory("2Gi").heap("1536Mi").cpu("500m"))
+                        .setting("log.retention.hours", "168")
+                        .setting("auto.create.topics.enable", "false")
+                        .topic("a", topic -> topic.setting("retention.ms", "-1")))
                 .build());
   }
 

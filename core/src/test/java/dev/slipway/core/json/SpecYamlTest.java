@@ -37,22 +37,22 @@ class SpecYamlTest {
   private static final String TOPICS =
       START
           + """
-          topics: # of the shop
-          - &large
-            name: orders
-            partitions: 12
-            settings: &compact
-              cleanup.policy: compact
-          - name: "returns"
-            <<: [{partitions: 2}, *large]
-          - <<: *large
-            name: 'stock'
-            settings: {<<: *compact, retention.ms: -1}
-        annotations:
-          note: |
-            two # 🙂
-            lines
-      """;
+              topics: # of the shop
+              - &large
+                name: orders
+                partitions: 12
+                settings: &compact
+                  cleanup.policy: compact
+              - name: "returns"
+                <<: [{partitions: 2}, *large]
+              - <<: *large
+                name: 'stock'
+                settings: {<<: *compact, retention.ms: -1}
+            annotations:
+              note: |
+                two # 🙂
+                lines
+          """;
 
   private static MalformedSpecException refusal(String text) {
     return catchThrowableOfType(MalformedSpecException.class, () -> JSON.read(text));
@@ -79,22 +79,17 @@ class SpecYamlTest {
         .isEqualTo(
             ClusterSpec.builder()
                 .quorum(new CombinedKraft())
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(3)
-                            .topic(
-                                "orders",
-                                t -> t.partitions(12).setting("cleanup.policy", "compact"))
-                            .topic(
-                                "returns",
-                                t -> t.partitions(2).setting("cleanup.policy", "compact"))
-                            .topic(
-                                "stock",
-                                t ->
-                                    t.partitions(12)
-                                        .setting("cleanup.policy", "compact")
-                                        .setting("retention.ms", "-1")))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(3)
+                        .topic("orders", t -> t.partitions(12).setting("cleanup.policy", "compact"))
+                        .topic("returns", t -> t.partitions(2).setting("cleanup.policy", "compact"))
+                        .topic(
+                            "stock",
+                            t ->
+                                t.partitions(12)
+                                    .setting("cleanup.policy", "compact")
+                                    .setting("retention.ms", "-1")))
                 .annotation("note", "two # 🙂\nlines\n")
                 .build());
   }
@@ -126,18 +121,18 @@ class SpecYamlTest {
         JSON.read(
             START
                 + """
-            version: @
-            settings:
-              a: @
-            pod:
-              imagePullSecrets:
-                - @
-          labels:
-            @: @
-          mesh:
-            name: @
-            kind: test-mesh
-        """
+                    version: @
+                    settings:
+                      a: @
+                    pod:
+                      imagePullSecrets:
+                        - @
+                  labels:
+                    @: @
+                  mesh:
+                    name: @
+                    kind: test-mesh
+                """
                     .replace("@", text));
 
     assertThat(spec.kafka().version()).isEqualTo(text);
@@ -213,21 +208,21 @@ class SpecYamlTest {
       delimiter = '|',
       textBlock =
           """
-      versoin    | "3"
-      clientPort | "9092"
-      clientPort | 3.5
-      clientPort | 99999999999
-      pinVersion | "true"
-      pinVersion | 1
-      pinVersion | []
-      image      | null
-      image      | {}
-      storage    | {"kind": "tape"}
-      storage    | {"kind": "persistent"}
-      resources  | {"heap": "2GB"}
-      settings   | {"a.b": []}
-      topics     | [{"name": "a"}, {"name": "b", "partitions": 0}]
-      """)
+          versoin    | "3"
+          clientPort | "9092"
+          clientPort | 3.5
+          clientPort | 99999999999
+          pinVersion | "true"
+          pinVersion | 1
+          pinVersion | []
+          image      | null
+          image      | {}
+          storage    | {"kind": "tape"}
+          storage    | {"kind": "persistent"}
+          resources  | {"heap": "2GB"}
+          settings   | {"a.b": []}
+          topics     | [{"name": "a"}, {"name": "b", "partitions": 0}]
+          """)
   void reportsSameErrorAndLineAsJson(String name, String value) {
     String json =
         """
@@ -266,31 +261,31 @@ class SpecYamlTest {
       quoteCharacter = '`',
       textBlock =
           """
-      brokers: 4                          | line 6, column 5: duplicate property 'brokers'
-      <<: {}¶    <<: {}                   | line 7, column 5: duplicate property '<<' (expected: one merge key
-      <<: hunter2                         | line 6, column 5: a merge key without an object
-      ¶---¶spec: hunter2                  | line 8, column 1: a second document
-      pod:¶→labels: hunter2               | line 7, column 1: a tab
-      image: *hunter2                     | line 6, column 12: an unknown alias
-      pod: &a {labels: *a}                | line 6, column 22: an unknown alias
-      image: !hunter2                     | line 6, column 12: an unknown tag
-      pod: !!java.io.File [hunter2]       | line 6, column 10: an unknown tag
-      image: !hunter2!a b                 | line 6, column 12: unexpected text
-      image: @hunter2                     | line 6, column 12: unexpected text (expected: YAML; a text that begins
-      image: {{ hunter2 }}                | line 6: an action of a template
-      image: {[hunter2]: a}               | line 6, column 13: a list or an object as the name of a property
-      image: "hunter2¶    version: 4      | line 6, column 12: an unterminated string
-      image: "a\\hunter2"                 | line 6, column 15: an unknown escape sequence
-      image: a: hunter2                   | line 6, column 13: an unexpected colon
-      image:hunter2¶    version: 4        | line 6, column 5: a name without a value
-      image: hunter2␛                     | line 6, column 19: the character U+001B
-      ¶   image: hunter2                  | line 7, column 4: unexpected text (expected: an entry that is indented
-      topics: [{name: hunter2]            | line 6, column 28: unexpected text (expected: a comma
-      settings: {a.password:hunter2}      | line 6, column 16: a name without a value
-      settings:¶      a.password=hunter2  | line 6, $.spec.kafka.settings: (hidden) (expected: an object
-      settings:                           | line 6, $.spec.kafka.settings: null (expected: a value; leave
-      clientPort: 0777                    | line 6, $.spec.kafka.clientPort: "0777" (expected: a whole number, without leading zeros)
-      """)
+          brokers: 4                          | line 6, column 5: duplicate property 'brokers'
+          <<: {}¶    <<: {}                   | line 7, column 5: duplicate property '<<' (expected: one merge key
+          <<: hunter2                         | line 6, column 5: a merge key without an object
+          ¶---¶spec: hunter2                  | line 8, column 1: a second document
+          pod:¶→labels: hunter2               | line 7, column 1: a tab
+          image: *hunter2                     | line 6, column 12: an unknown alias
+          pod: &a {labels: *a}                | line 6, column 22: an unknown alias
+          image: !hunter2                     | line 6, column 12: an unknown tag
+          pod: !!java.io.File [hunter2]       | line 6, column 10: an unknown tag
+          image: !hunter2!a b                 | line 6, column 12: unexpected text
+          image: @hunter2                     | line 6, column 12: unexpected text (expected: YAML; a text that begins
+          image: {{ hunter2 }}                | line 6: an action of a template
+          image: {[hunter2]: a}               | line 6, column 13: a list or an object as the name of a property
+          image: "hunter2¶    version: 4      | line 6, column 12: an unterminated string
+          image: "a\\hunter2"                 | line 6, column 15: an unknown escape sequence
+          image: a: hunter2                   | line 6, column 13: an unexpected colon
+          image:hunter2¶    version: 4        | line 6, column 5: a name without a value
+          image: hunter2␛                     | line 6, column 19: the character U+001B
+          ¶   image: hunter2                  | line 7, column 4: unexpected text (expected: an entry that is indented
+          topics: [{name: hunter2]            | line 6, column 28: unexpected text (expected: a comma
+          settings: {a.password:hunter2}      | line 6, column 16: a name without a value
+          settings:¶      a.password=hunter2  | line 6, $.spec.kafka.settings: (hidden) (expected: an object
+          settings:                           | line 6, $.spec.kafka.settings: null (expected: a value; leave
+          clientPort: 0777                    | line 6, $.spec.kafka.clientPort: "0777" (expected: a whole number, without leading zeros)
+          """)
   void explainsMistakeWithoutSecret(String lines, String message) {
     MalformedSpecException refused =
         refusal(

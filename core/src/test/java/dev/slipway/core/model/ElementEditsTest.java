@@ -9,17 +9,14 @@ class ElementEditsTest {
   private final ClusterSpec plain =
       ClusterSpec.builder()
           .kraft(kraft -> kraft.controllers(1))
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(1)
-                      .topic(
-                          "ledger",
-                          topic ->
-                              topic
-                                  .setting("cleanup.policy", "compact")
-                                  .setting("retention.ms", "5"))
-                      .topic("orders"))
+          .kafka(kafka ->
+              kafka
+                  .brokers(1)
+                  .topic(
+                      "ledger",
+                      topic ->
+                          topic.setting("cleanup.policy", "compact").setting("retention.ms", "5"))
+                  .topic("orders"))
           .build();
   private final ClusterSpec secured =
       plain.toBuilder()

@@ -75,44 +75,37 @@ class TextFormatTest {
   private static ClusterSpec spec(String form) {
     return ClusterSpec.builder()
         .name(form.formatted("orders"))
-        .zookeeper(
-            z ->
-                z.servers(3)
-                    .version(form.formatted("3.9.4"))
-                    .chroot(form.formatted("/kafka"))
-                    .setting(form.formatted("tickTime"), "3000")
-                    .placement(
-                        p ->
-                            p.nodeSelector(form.formatted("disk"), form.formatted("ssd"))
-                                .spread(new SpreadSpec(form.formatted("zone"), 1))
-                                .toleration(
-                                    new Toleration(
-                                        form.formatted("dedicated"),
-                                        Optional.of(form.formatted("kafka")),
-                                        Optional.of(form.formatted("NoSchedule"))))))
-        .kafka(
-            k ->
-                k.brokers(3)
-                    .clientPort(9_192)
-                    .image(form.formatted("apache/kafka:3.9.2"))
-                    .storage(StorageSpec.persistent(form.formatted("10Gi"), form.formatted("fast")))
-                    .pod(
-                        p ->
-                            p.label(form.formatted("team"), form.formatted("data"))
-                                .annotation(form.formatted("note"), " any text ")
-                                .environment(form.formatted("TZ"), " UTC ")
-                                .imagePullSecret(form.formatted("registry")))
-                    .topic(form.formatted("events"), t -> t.partitions(3)))
+        .zookeeper(z ->
+            z.servers(3)
+                .version(form.formatted("3.9.4"))
+                .chroot(form.formatted("/kafka"))
+                .setting(form.formatted("tickTime"), "3000")
+                .placement(p ->
+                    p.nodeSelector(form.formatted("disk"), form.formatted("ssd"))
+                        .spread(new SpreadSpec(form.formatted("zone"), 1))
+                        .toleration(
+                            new Toleration(
+                                form.formatted("dedicated"),
+                                Optional.of(form.formatted("kafka")),
+                                Optional.of(form.formatted("NoSchedule"))))))
+        .kafka(k ->
+            k.brokers(3)
+                .clientPort(9_192)
+                .image(form.formatted("apache/kafka:3.9.2"))
+                .storage(StorageSpec.persistent(form.formatted("10Gi"), form.formatted("fast")))
+                .pod(p ->
+                    p.label(form.formatted("team"), form.formatted("data"))
+                        .annotation(form.formatted("note"), " any text ")
+                        .environment(form.formatted("TZ"), " UTC ")
+                        .imagePullSecret(form.formatted("registry")))
+                .topic(form.formatted("events"), t -> t.partitions(3)))
         .namespaces(NamespacesSpec.of(form.formatted("zk"), form.formatted("kafka")))
         .client(new ServiceAccount(form.formatted("app"), form.formatted("apps")))
-        .monitoring(
-            m ->
-                m.agent(form.formatted("/opt/agent.jar"))
-                    .consumerLag(lag -> lag.groups(form.formatted("shop-.*")))
-                    .prometheus(
-                        p ->
-                            p.version(form.formatted("v2.42.0"))
-                                .alertmanager(form.formatted("am:9093"))))
+        .monitoring(m ->
+            m.agent(form.formatted("/opt/agent.jar"))
+                .consumerLag(lag -> lag.groups(form.formatted("shop-.*")))
+                .prometheus(p ->
+                    p.version(form.formatted("v2.42.0")).alertmanager(form.formatted("am:9093"))))
         .build();
   }
 

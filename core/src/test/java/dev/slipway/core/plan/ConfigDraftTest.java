@@ -60,12 +60,11 @@ class ConfigDraftTest {
 
   @Test
   void refusesPendingSettingWithKnownValue() {
-    assertThatThrownBy(
-            () ->
-                new ConfigDraft(
-                    "f",
-                    List.of(setting("advertised.listeners", "OUT://a:1")),
-                    List.of(PENDING_ADDRESS)))
+    assertThatThrownBy(() ->
+            new ConfigDraft(
+                "f",
+                List.of(setting("advertised.listeners", "OUT://a:1")),
+                List.of(PENDING_ADDRESS)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(
             "The draft of f waits for a setting that already has a value: [#"

@@ -130,19 +130,16 @@ class AllotmentTest {
             .build();
 
     assertThat(Planner.plan(exposed(NODE_PORT), container).listener("external").allotment())
-        .hasValueSatisfying(
-            given ->
-                assertThat(given.shares())
-                    .extracting(Share::port, Share::advertised)
-                    .containsExactly(
-                        tuple(OptionalInt.of(30_002), mapped(49_154)),
-                        tuple(OptionalInt.of(30_001), mapped(49_153)),
-                        tuple(
-                            OptionalInt.empty(),
-                            new Advertised.PortOfService(
-                                "172.17.0.2",
-                                "kafka-broker-2-external",
-                                AddressSource.NODE_ADDRESS))));
+        .hasValueSatisfying(given ->
+            assertThat(given.shares())
+                .extracting(Share::port, Share::advertised)
+                .containsExactly(
+                    tuple(OptionalInt.of(30_002), mapped(49_154)),
+                    tuple(OptionalInt.of(30_001), mapped(49_153)),
+                    tuple(
+                        OptionalInt.empty(),
+                        new Advertised.PortOfService(
+                            "172.17.0.2", "kafka-broker-2-external", AddressSource.NODE_ADDRESS))));
   }
 
   private static Advertised mapped(int port) {

@@ -32,9 +32,8 @@ class BootstrapControllersTest {
 
     assertThat(plan.workloads().stream().flatMap(workload -> workload.nodes().stream()))
         .hasSize(controllers + 2)
-        .allSatisfy(
-            node ->
-                assertThat(node.config().value("controller.quorum.bootstrap.servers"))
-                    .contains(expected));
+        .allSatisfy(node ->
+            assertThat(node.config().value("controller.quorum.bootstrap.servers"))
+                .contains(expected));
   }
 }

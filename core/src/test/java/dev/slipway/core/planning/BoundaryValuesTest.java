@@ -103,11 +103,10 @@ class BoundaryValuesTest {
   void reportsEachReplicationFactorAboveBrokers() {
     assertThat(
             problems(
-                kafka(
-                    k ->
-                        k.brokers(3)
-                            .setting("default.replication.factor", "5")
-                            .setting("offsets.topic.replication.factor", "5"))))
+                kafka(k ->
+                    k.brokers(3)
+                        .setting("default.replication.factor", "5")
+                        .setting("offsets.topic.replication.factor", "5"))))
         .extracting(Problem::place)
         .containsExactly(
             "kafka.settings[default.replication.factor]",
@@ -118,10 +117,9 @@ class BoundaryValuesTest {
   void checksMinInSyncReplicasOfTopics() {
     assertThat(
             codes(
-                kafka(
-                    k ->
-                        k.brokers(3)
-                            .topic("t", t -> t.replicas(1).setting("min.insync.replicas", "1")))))
+                kafka(k ->
+                    k.brokers(3)
+                        .topic("t", t -> t.replicas(1).setting("min.insync.replicas", "1")))))
         .isEmpty();
     assertThat(
             codes(kafka(k -> k.brokers(3).topic("t", t -> t.setting("min.insync.replicas", "3")))))
@@ -131,12 +129,11 @@ class BoundaryValuesTest {
   @Test
   void acceptsReplicationFactorFromConfigProvider() {
     ClusterSpec spec =
-        kafka(
-            k ->
-                k.brokers(3)
-                    .setting("config.providers", "env")
-                    .setting("default.replication.factor", "${env:REPLICAS}")
-                    .topic("t", topic -> topic.replicas(3)));
+        kafka(k ->
+            k.brokers(3)
+                .setting("config.providers", "env")
+                .setting("default.replication.factor", "${env:REPLICAS}")
+                .topic("t", topic -> topic.replicas(3)));
 
     assertThat(Planner.plan(spec, KUBERNETES).topics())
         .extracting(TopicPlan::replicas)
@@ -148,11 +145,10 @@ class BoundaryValuesTest {
   void reportsMoreZonesThanBrokers(int zones, String code) {
     assertThat(
             codes(
-                kafka(
-                    k ->
-                        k.brokers(3)
-                            .zonesAsRacks()
-                            .placement(p -> p.spread(SpreadSpec.overZones(zones))))))
+                kafka(k ->
+                    k.brokers(3)
+                        .zonesAsRacks()
+                        .placement(p -> p.spread(SpreadSpec.overZones(zones))))))
         .isEqualTo(listOf(code));
   }
 
@@ -191,10 +187,9 @@ class BoundaryValuesTest {
   void reportsOverlappingNodePorts(int second, String code) {
     assertThat(
             codes(
-                cluster(
-                    c ->
-                        c.listener(listener("one", NODE_PORT.from(30_000)))
-                            .listener(listener("two", NODE_PORT.from(second))))))
+                cluster(c ->
+                    c.listener(listener("one", NODE_PORT.from(30_000)))
+                        .listener(listener("two", NODE_PORT.from(second))))))
         .isEqualTo(listOf(code));
   }
 
@@ -226,10 +221,9 @@ class BoundaryValuesTest {
 
     assertThat(plan.workloads())
         .hasSize(2)
-        .allSatisfy(
-            workload ->
-                assertThat(workload.name())
-                    .hasSizeLessThanOrEqualTo(ResourceNames.STATEFUL_SET_LENGTH));
+        .allSatisfy(workload ->
+            assertThat(workload.name())
+                .hasSizeLessThanOrEqualTo(ResourceNames.STATEFUL_SET_LENGTH));
     assertThat(
             Stream.of(
                     plan.workloads().stream().map(WorkloadPlan::clientService),

@@ -37,11 +37,10 @@ class DocumentationTest {
   void explainsCauseAndFixOfEachProblem() throws IOException {
     assertThat(sections())
         .isNotEmpty()
-        .allSatisfy(
-            (title, text) -> {
-              assertThat(text).as(title).contains("**Why.**").contains("**Fix.**");
-              assertThat(text.split("\\s+", -1)).as(title).hasSizeGreaterThan(50);
-            });
+        .allSatisfy((title, text) -> {
+          assertThat(text).as(title).contains("**Why.**").contains("**Fix.**");
+          assertThat(text.split("\\s+", -1)).as(title).hasSizeGreaterThan(50);
+        });
   }
 
   @Test
@@ -58,10 +57,9 @@ class DocumentationTest {
     Map<String, String> ofPlanner = sections();
     ofPlanner
         .keySet()
-        .removeIf(
-            title ->
-                title.startsWith(ProblemCode.PART_SKIPPED.id())
-                    || title.startsWith(ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()));
+        .removeIf(title ->
+            title.startsWith(ProblemCode.PART_SKIPPED.id())
+                || title.startsWith(ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()));
     for (Map.Entry<String, String> section : ofPlanner.entrySet()) {
       String[] parts = section.getValue().split("```(text)?\n", -1);
       assertThat(parts).as(section.getKey()).hasSize(3);
@@ -76,13 +74,12 @@ class DocumentationTest {
     assertThat(table("## Brokers"))
         .containsExactlyElementsOf(
             IntStream.range(0, Defaults.ofBroker(1).size())
-                .mapToObj(
-                    row ->
-                        cells(
-                            Defaults.ofBroker(1).get(row),
-                            SIZES.stream()
-                                .map(size -> Defaults.ofBroker(size).get(row).value())
-                                .toList()))
+                .mapToObj(row ->
+                    cells(
+                        Defaults.ofBroker(1).get(row),
+                        SIZES.stream()
+                            .map(size -> Defaults.ofBroker(size).get(row).value())
+                            .toList()))
                 .toList());
   }
 

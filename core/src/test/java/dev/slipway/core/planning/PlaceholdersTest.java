@@ -71,9 +71,8 @@ class PlaceholdersTest {
       @Nullable String refused) {
     ClusterSpec spec =
         ClusterSpec.builder()
-            .kraft(
-                kraft ->
-                    kraft.controllers(1).settings(settings(controllerProviders, controllerThreads)))
+            .kraft(kraft ->
+                kraft.controllers(1).settings(settings(controllerProviders, controllerThreads)))
             .kafka(kafka -> kafka.brokers(1).settings(settings(providers, threads)))
             .build();
 
@@ -94,11 +93,10 @@ class PlaceholdersTest {
   @Test
   void refusesEveryPlaceholderOfTopic() {
     assertThat(
-            problems(
-                kafka ->
-                    kafka
-                        .setting("config.providers", "env")
-                        .topic("orders", topic -> topic.setting("retention.ms", "${env:MS}"))))
+            problems(kafka ->
+                kafka
+                    .setting("config.providers", "env")
+                    .topic("orders", topic -> topic.setting("retention.ms", "${env:MS}"))))
         .filteredOn(
             problem -> problem.place().equals("kafka.topics[orders].settings[retention.ms]"))
         .extracting(Problem::fix)

@@ -10,12 +10,11 @@ class PlanDescriptionTest {
   @Test
   void escapesAndTruncatesValues() {
     ClusterSpec spec =
-        Samples.kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .setting("my.lines", "one\ntwo\u200b")
-                    .setting("my.list", "x".repeat(5_000)));
+        Samples.kafka(kafka ->
+            kafka
+                .brokers(1)
+                .setting("my.lines", "one\ntwo\u200b")
+                .setting("my.list", "x".repeat(5_000)));
 
     assertThat(Planner.plan(spec, Samples.KUBERNETES).describe())
         .containsPattern("my\\.lines +one\\\\ntwo\\\\u200b +as specified\n")

@@ -104,11 +104,10 @@ final class ProblemCases {
         ProblemCode.METADATA_WITHOUT_VOLUME,
         ClusterSpec.builder()
             .kraft(k -> k.controllers(3).storage(StorageSpec.ephemeral()))
-            .kafka(
-                k ->
-                    k.brokers(3)
-                        .storage(StorageSpec.persistent("1Gi"))
-                        .resources(r -> r.memory("2Gi").cpu("1")))
+            .kafka(k ->
+                k.brokers(3)
+                    .storage(StorageSpec.persistent("1Gi"))
+                    .resources(r -> r.memory("2Gi").cpu("1")))
             .build(),
         KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
     add(
@@ -135,20 +134,17 @@ final class ProblemCases {
     add(
         "request above the limit",
         ProblemCode.POD_OPTION,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .resources(r -> r.memory("1Gi").memoryRequest("2Gi").cpu("2").cpuLimit("1"))));
+        kafka(k ->
+            k.brokers(3)
+                .resources(r -> r.memory("1Gi").memoryRequest("2Gi").cpu("2").cpuLimit("1"))));
     add(
         "mounts that hide folders",
         ProblemCode.POD_OPTION,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .pod(
-                        p ->
-                            p.mount(MountSpec.secret("keys", "/etc"))
-                                .mount(MountSpec.secret("/mnt/keys", "keys")))));
+        kafka(k ->
+            k.brokers(3)
+                .pod(p ->
+                    p.mount(MountSpec.secret("keys", "/etc"))
+                        .mount(MountSpec.secret("/mnt/keys", "keys")))));
     add(
         "unknown log level",
         ProblemCode.POD_OPTION,
@@ -156,11 +152,9 @@ final class ProblemCases {
     add(
         "variable of Slipway from a Secret",
         ProblemCode.POD_OPTION,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .pod(
-                        p -> p.variable(VariableSpec.fromSecret("KAFKA_OPTS", "jvm", "options")))));
+        kafka(k ->
+            k.brokers(3)
+                .pod(p -> p.variable(VariableSpec.fromSecret("KAFKA_OPTS", "jvm", "options")))));
     add(
         "a group without ids",
         ProblemCode.POD_OPTION,
@@ -279,14 +273,11 @@ final class ProblemCases {
     add(
         "unknown effect of a taint",
         ProblemCode.LABEL_INVALID,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .placement(
-                        p ->
-                            p.toleration(
-                                new Toleration(
-                                    "dedicated", Optional.empty(), Optional.of("NoRun"))))));
+        kafka(k ->
+            k.brokers(3)
+                .placement(p ->
+                    p.toleration(
+                        new Toleration("dedicated", Optional.empty(), Optional.of("NoRun"))))));
     add(
         "label of Slipway",
         ProblemCode.LABEL_OWNED,
@@ -381,17 +372,15 @@ final class ProblemCases {
     add(
         "overlapping node ports",
         ProblemCode.PORT_COLLISION,
-        cluster(
-            c ->
-                c.listener(listener("one", NODE_PORT.from(30_000)))
-                    .listener(listener("two", NODE_PORT.from(30_002)))));
+        cluster(c ->
+            c.listener(listener("one", NODE_PORT.from(30_000)))
+                .listener(listener("two", NODE_PORT.from(30_002)))));
     add(
         "overlapping forwarded ports",
         ProblemCode.PORT_COLLISION,
-        cluster(
-            c ->
-                c.listener(listener("one", forwardedFrom(19_092)))
-                    .listener(listener("two", forwardedFrom(19_094)))));
+        cluster(c ->
+            c.listener(listener("one", forwardedFrom(19_092)))
+                .listener(listener("two", forwardedFrom(19_094)))));
     add("privileged port", ProblemCode.PORT_OUT_OF_RANGE, kafka(k -> k.brokers(3).clientPort(92)));
     add("node ports past the range", ProblemCode.PORT_OUT_OF_RANGE, exposedFrom(3, 32_766));
     add("privileged forwarded ports", ProblemCode.PORT_OUT_OF_RANGE, exposed(forwardedFrom(92)));
@@ -461,14 +450,10 @@ final class ProblemCases {
         "volumes behind the addresses of nodes",
         ProblemCode.NODE_ADDRESS_TEMPORARY,
         exposed(NODE_PORT).toBuilder()
-            .zookeeper(
-                z ->
-                    z.storage(StorageSpec.persistent("1Gi"))
-                        .resources(r -> r.memory("2Gi").cpu("1")))
-            .kafka(
-                k ->
-                    k.storage(StorageSpec.persistent("1Gi"))
-                        .resources(r -> r.memory("2Gi").cpu("1")))
+            .zookeeper(z ->
+                z.storage(StorageSpec.persistent("1Gi")).resources(r -> r.memory("2Gi").cpu("1")))
+            .kafka(k ->
+                k.storage(StorageSpec.persistent("1Gi")).resources(r -> r.memory("2Gi").cpu("1")))
             .build(),
         KubernetesFacts.builder()
             .machine(MachineFacts.of("node-c", NodeAddressType.INTERNAL_IP, "10.0.0.3"))
@@ -497,31 +482,28 @@ final class ProblemCases {
     add(
         "two ports of nodes that are one",
         ProblemCode.PORT_COLLISION,
-        cluster(
-            c ->
-                c.listener(
-                        listener(
-                            "near",
-                            new StubExposure(
-                                new PortOfOwnMachine(OptionalInt.of(9_500), Optional.empty()))))
-                    .listener(
-                        listener(
-                            "far",
-                            new StubExposure(
-                                new PortOfOwnMachine(OptionalInt.of(9_500), Optional.empty()))))));
+        cluster(c ->
+            c.listener(
+                    listener(
+                        "near",
+                        new StubExposure(
+                            new PortOfOwnMachine(OptionalInt.of(9_500), Optional.empty()))))
+                .listener(
+                    listener(
+                        "far",
+                        new StubExposure(
+                            new PortOfOwnMachine(OptionalInt.of(9_500), Optional.empty()))))));
     add(
         "an address to be told beside one that brokers learn",
         ProblemCode.NODE_ADDRESS_UNTOLD,
-        cluster(
-            c ->
-                c.listener(
-                        listener(
-                            "far",
-                            new StubExposure(
-                                new PortOfOwnMachine(
-                                    OptionalInt.of(9_500),
-                                    Optional.of(NodeAddressType.EXTERNAL_IP)))))
-                    .listener(listener("near", hostPort))),
+        cluster(c ->
+            c.listener(
+                    listener(
+                        "far",
+                        new StubExposure(
+                            new PortOfOwnMachine(
+                                OptionalInt.of(9_500), Optional.of(NodeAddressType.EXTERNAL_IP)))))
+                .listener(listener("near", hostPort))),
         KubernetesFacts.builder()
             .machine(MachineFacts.of("node-a", NodeAddressType.INTERNAL_IP, "10.0.0.1"))
             .machine(MachineFacts.of("node-b", NodeAddressType.INTERNAL_IP, "10.0.0.2"))
@@ -622,15 +604,14 @@ final class ProblemCases {
     ClusterSpec misplaced =
         ClusterSpec.builder()
             .kraft(kraft -> kraft.controllers(3))
-            .kafka(
-                k ->
-                    k.brokers(3)
-                        .version("4.3.1")
-                        .topic(
-                            TopicSpec.builder()
-                                .name("t")
-                                .setting("offsets.commit.required.acks", "1")
-                                .build()))
+            .kafka(k ->
+                k.brokers(3)
+                    .version("4.3.1")
+                    .topic(
+                        TopicSpec.builder()
+                            .name("t")
+                            .setting("offsets.commit.required.acks", "1")
+                            .build()))
             .build();
     add(
         "setting of a topic that brokers had once",
@@ -646,10 +627,8 @@ final class ProblemCases {
     add(
         "misspelt setting of a topic",
         ProblemCode.SETTING_UNKNOWN,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .topic(TopicSpec.builder().name("t").setting("retention.m", "1").build())));
+        kafka(k ->
+            k.brokers(3).topic(TopicSpec.builder().name("t").setting("retention.m", "1").build())));
     add(
         "no threads",
         ProblemCode.SETTING_VALUE,
@@ -657,12 +636,11 @@ final class ProblemCases {
     add(
         "replicas from the environment",
         ProblemCode.SETTING_VALUE,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .setting("config.providers", "env")
-                    .setting("default.replication.factor", "${env:REPLICAS}")
-                    .topic(TopicSpec.of("orders"))));
+        kafka(k ->
+            k.brokers(3)
+                .setting("config.providers", "env")
+                .setting("default.replication.factor", "${env:REPLICAS}")
+                .topic(TopicSpec.of("orders"))));
     lockouts();
   }
 
@@ -672,11 +650,10 @@ final class ProblemCases {
     add(
         "authorizer with other super users",
         ProblemCode.SETTING_LOCKS_OUT,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .setting("authorizer.class.name", aclAuthorizer)
-                    .setting("super.users", "User:admin;User:ops")));
+        kafka(k ->
+            k.brokers(3)
+                .setting("authorizer.class.name", aclAuthorizer)
+                .setting("super.users", "User:admin;User:ops")));
     locksOut(
         "authorizer of KRaft",
         "authorizer.class.name",
@@ -686,13 +663,12 @@ final class ProblemCases {
         ProblemCode.SETTING_LOCKS_OUT,
         ClusterSpec.builder()
             .kraft(kraft -> kraft.controllers(3))
-            .kafka(
-                k ->
-                    k.brokers(3)
-                        .setting(
-                            "authorizer.class.name",
-                            "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                        .setting("allow.everyone.if.no.acl.found", "true"))
+            .kafka(k ->
+                k.brokers(3)
+                    .setting(
+                        "authorizer.class.name",
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                    .setting("allow.everyone.if.no.acl.found", "true"))
             .build(),
         KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
     locksOut("no connections", "max.connections", "0");
@@ -831,12 +807,11 @@ final class ProblemCases {
     add(
         "three exclusions where two are allowed",
         ProblemCode.MESH_EXCLUDES_TOO_MANY,
-        cluster(
-            c ->
-                c.mesh(EXCLUDING)
-                    .listener(listener("a", NODE_PORT))
-                    .listener(listener("b", NODE_PORT))
-                    .listener(listener("c", NODE_PORT))));
+        cluster(c ->
+            c.mesh(EXCLUDING)
+                .listener(listener("a", NODE_PORT))
+                .listener(listener("b", NODE_PORT))
+                .listener(listener("c", NODE_PORT))));
     add(
         "authorization by the client's side alone",
         ProblemCode.MESH_AUTHORIZES_CLIENT_SIDE,
@@ -1019,10 +994,9 @@ final class ProblemCases {
     add(
         "Prometheus in a mesh that gives up its port, with readers inside",
         ProblemCode.EXPOSURE_OF_BROKERS,
-        monitored(
-                m ->
-                    m.prometheus(
-                        p -> p.expose(NODE_PORT).reader(new ServiceAccount("grafana", "apps"))))
+        monitored(m ->
+                m.prometheus(
+                    p -> p.expose(NODE_PORT).reader(new ServiceAccount("grafana", "apps"))))
             .toBuilder()
             .mesh(EXCLUDING)
             .build());
@@ -1160,10 +1134,9 @@ final class ProblemCases {
             .kraft(k -> k.controllers(3))
             .kafka(k -> k.brokers(3))
             .listener(ListenerSpec.builder().name("b2b").build())
-            .security(
-                s ->
-                    s.listener("client", l -> l.clientCa("staff-ca"))
-                        .listener("b2b", l -> l.clientCa("partner-ca")))
+            .security(s ->
+                s.listener("client", l -> l.clientCa("staff-ca"))
+                    .listener("b2b", l -> l.clientCa("partner-ca")))
             .build();
     add(
         "running cluster with two CAs",
@@ -1235,16 +1208,15 @@ final class ProblemCases {
         ProblemCode.TARGET_CANNOT,
         kafka(k -> k.brokers(3).sasl(own)));
     ClusterSpec unusable =
-        kafka(
-                k ->
-                    k.brokers(3)
-                        .sasl(
-                            own.toBuilder()
-                                .source("passwords")
-                                .password("bob", "")
-                                .password("carol", "tea\n")
-                                .password("slipway", "tea")
-                                .build()))
+        kafka(k ->
+                k.brokers(3)
+                    .sasl(
+                        own.toBuilder()
+                            .source("passwords")
+                            .password("bob", "")
+                            .password("carol", "tea\n")
+                            .password("slipway", "tea")
+                            .build()))
             .toBuilder()
             .security(SecuritySpec.builder().build())
             .build();
@@ -1255,13 +1227,12 @@ final class ProblemCases {
     add(
         "mechanism of brokers that they refuse",
         ProblemCode.SASL_INVALID,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .sasl(
-                        brokers.toBuilder()
-                            .interBrokerMechanism(SaslMechanism.SCRAM_SHA_256)
-                            .build())));
+        kafka(k ->
+            k.brokers(3)
+                .sasl(
+                    brokers.toBuilder()
+                        .interBrokerMechanism(SaslMechanism.SCRAM_SHA_256)
+                        .build())));
     add(
         "SASL of an unknown listener, without users",
         ProblemCode.SASL_INVALID,
@@ -1269,27 +1240,24 @@ final class ProblemCases {
     add(
         "two passwords of a user",
         ProblemCode.SASL_INVALID,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .sasl(brokers.toBuilder().user(SaslUser.of("brokers", "clients", 0)).build())));
+        kafka(k ->
+            k.brokers(3)
+                .sasl(brokers.toBuilder().user(SaslUser.of("brokers", "clients", 0)).build())));
     add(
         "JAAS beside SASL",
         ProblemCode.SETTING_OWNED,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .sasl(brokers)
-                    .setting("listener.name.internal.plain.sasl.jaas.config", "x")));
+        kafka(k ->
+            k.brokers(3)
+                .sasl(brokers)
+                .setting("listener.name.internal.plain.sasl.jaas.config", "x")));
     add(
         "brokers that are no super users",
         ProblemCode.SETTING_LOCKS_OUT,
-        kafka(
-            k ->
-                k.brokers(3)
-                    .sasl(brokers)
-                    .setting("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
-                    .setting("super.users", "User:ANONYMOUS")));
+        kafka(k ->
+            k.brokers(3)
+                .sasl(brokers)
+                .setting("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
+                .setting("super.users", "User:ANONYMOUS")));
     add("SASL on one machine", ProblemCode.TARGET_CANNOT, withSasl, loopback(withSasl));
     add(
         "SASL given up",
@@ -1311,10 +1279,9 @@ final class ProblemCases {
         facts()
             .deployed(
                 withUser.toBuilder()
-                    .kafka(
-                        k ->
-                            k.setting(
-                                "authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))
+                    .kafka(k ->
+                        k.setting(
+                            "authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))
                     .build())
             .build());
   }
@@ -1380,18 +1347,15 @@ final class ProblemCases {
     add(
         "clients of an unknown listener",
         ProblemCode.NETWORK_PEER_INVALID,
-        cluster(
-            c ->
-                c.networkPolicies(
-                    p -> p.client(peer -> peer.listener("internal").namespace("shop")))));
+        cluster(c ->
+            c.networkPolicies(p -> p.client(peer -> peer.listener("internal").namespace("shop")))));
     add(
         "pods as the clients of NodePorts",
         ProblemCode.NETWORK_PEER_INVALID,
-        cluster(
-            c ->
-                c.listener(listener("outside", NODE_PORT))
-                    .networkPolicies(
-                        p -> p.client(peer -> peer.listener("outside").namespace("shop")))));
+        cluster(c ->
+            c.listener(listener("outside", NODE_PORT))
+                .networkPolicies(
+                    p -> p.client(peer -> peer.listener("outside").namespace("shop")))));
     add(
         "scrapers without metrics",
         ProblemCode.NETWORK_PEER_INVALID,
@@ -1399,11 +1363,10 @@ final class ProblemCases {
     add(
         "a scraper of a listener",
         ProblemCode.NETWORK_PEER_INVALID,
-        cluster(
-            c ->
-                c.monitoring(m -> m.nodes(true))
-                    .networkPolicies(
-                        p -> p.scraper(peer -> peer.listener("client").namespace("monitoring")))));
+        cluster(c ->
+            c.monitoring(m -> m.nodes(true))
+                .networkPolicies(
+                    p -> p.scraper(peer -> peer.listener("client").namespace("monitoring")))));
     add(
         "metrics without a scraper",
         ProblemCode.NETWORK_PEER_MISSING,
@@ -1411,11 +1374,10 @@ final class ProblemCases {
     add(
         "an allowed account in another namespace",
         ProblemCode.NETWORK_PEER_MISSING,
-        cluster(
-            c ->
-                c.mesh(PERMISSIVE)
-                    .client(new ServiceAccount("till", "apps"))
-                    .networkPolicies(p -> p.client(peer -> peer.namespace("shop")))));
+        cluster(c ->
+            c.mesh(PERMISSIVE)
+                .client(new ServiceAccount("till", "apps"))
+                .networkPolicies(p -> p.client(peer -> peer.namespace("shop")))));
     add(
         "a twin without a permission",
         ProblemCode.ORIGIN_DIFFERS,

@@ -12,12 +12,11 @@ class ProblemTextsTest {
   @Test
   void keepsExpectedValueIfNameEndsWithPeriod() {
     ClusterSpec spec =
-        Samples.kafka(
-            k ->
-                k.brokers(3)
-                    .setting("config.providers", "env")
-                    .setting("default.replication.factor", "${env:N}")
-                    .topic(TopicSpec.builder().name("orders.").build()));
+        Samples.kafka(k ->
+            k.brokers(3)
+                .setting("config.providers", "env")
+                .setting("default.replication.factor", "${env:N}")
+                .topic(TopicSpec.builder().name("orders.").build()));
 
     assertThat(Samples.problems(spec))
         .singleElement()
@@ -31,10 +30,8 @@ class ProblemTextsTest {
             ProblemCases.all().stream()
                 .flatMap(wrong -> Planner.problems(wrong.spec(), wrong.facts()).stream()))
         .isNotEmpty()
-        .allSatisfy(
-            problem ->
-                assertThat(problem.toString())
-                    .doesNotContainPattern("\\(expected: (The|This|An?) "));
+        .allSatisfy(problem ->
+            assertThat(problem.toString()).doesNotContainPattern("\\(expected: (The|This|An?) "));
   }
 
   @Test

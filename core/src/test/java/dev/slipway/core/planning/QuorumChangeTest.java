@@ -100,21 +100,18 @@ class QuorumChangeTest {
       String version, @Nullable String protocol, @Nullable String place) {
     ClusterSpec next =
         ZOOKEEPER.toBuilder()
-            .kafka(
-                kafka ->
-                    kafka
-                        .version(version)
-                        .settings(
-                            protocol == null ? Map.of() : Map.of(BrokerProtocol.SETTING, protocol)))
+            .kafka(kafka ->
+                kafka
+                    .version(version)
+                    .settings(
+                        protocol == null ? Map.of() : Map.of(BrokerProtocol.SETTING, protocol)))
             .build();
     String value = protocol == null ? version : protocol;
 
     assertThat(Planner.problems(next, KubernetesFacts.builder().deployed(ZOOKEEPER).build()))
         .filteredOn(problem -> problem.code() == ProblemCode.VERSION_BEFORE_DATA)
-        .allMatch(
-            problem ->
-                problem.value().equals(value)
-                    && problem.toString().contains("to " + value + ", since"))
+        .allMatch(problem ->
+            problem.value().equals(value) && problem.toString().contains("to " + value + ", since"))
         .map(Problem::place)
         .isEqualTo(Stream.ofNullable(place).toList());
   }

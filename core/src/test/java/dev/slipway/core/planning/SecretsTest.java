@@ -88,21 +88,19 @@ class SecretsTest {
   @Test
   void masksSecretsInProblems() {
     ClusterSpec spec =
-        Samples.kafka(
-            k ->
-                k.brokers(3)
-                    .setting("controller.quorum.password", SECRET)
-                    .setting("unknown.password", SECRET)
-                    .setting("unknown.token", SECRET)
-                    .topic("t", topic -> topic.setting("my.secret", SECRET)));
+        Samples.kafka(k ->
+            k.brokers(3)
+                .setting("controller.quorum.password", SECRET)
+                .setting("unknown.password", SECRET)
+                .setting("unknown.token", SECRET)
+                .topic("t", topic -> topic.setting("my.secret", SECRET)));
 
     assertThat(Samples.problems(spec))
         .hasSize(4)
-        .allSatisfy(
-            problem -> {
-              assertThat(problem.value()).isEqualTo(Secrets.MASK);
-              assertThat(problem.toString()).contains(problem.place()).doesNotContain(SECRET);
-            });
+        .allSatisfy(problem -> {
+          assertThat(problem.value()).isEqualTo(Secrets.MASK);
+          assertThat(problem.toString()).contains(problem.place()).doesNotContain(SECRET);
+        });
   }
 
   @Test

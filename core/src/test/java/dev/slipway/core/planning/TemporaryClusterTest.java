@@ -31,17 +31,14 @@ class TemporaryClusterTest {
     ClusterSpec spec =
         ClusterSpec.builder()
             .quorum(new CombinedKraft())
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .version("3.3.2")
-                        .setting("producer.id.expiration.ms", "60000")
-                        .setting("num.io.threads", "0")
-                        .sasl(
-                            sasl ->
-                                sasl.mechanism(SaslMechanism.SCRAM_SHA_256)
-                                    .password("alice", "tea")))
+            .kafka(kafka ->
+                kafka
+                    .brokers(1)
+                    .version("3.3.2")
+                    .setting("producer.id.expiration.ms", "60000")
+                    .setting("num.io.threads", "0")
+                    .sasl(sasl ->
+                        sasl.mechanism(SaslMechanism.SCRAM_SHA_256).password("alice", "tea")))
             .build();
 
     assertThat(problems(spec))
@@ -55,11 +52,10 @@ class TemporaryClusterTest {
   void limitsConnectionsOnlyOfExternalListener() {
     ClusterSpec spec =
         Samples.exposed(Samples.NODE_PORT).toBuilder()
-            .kafka(
-                kafka ->
-                    kafka
-                        .setting("listener.name.external.max.connections", "1")
-                        .setting("max.connections", "1"))
+            .kafka(kafka ->
+                kafka
+                    .setting("listener.name.external.max.connections", "1")
+                    .setting("max.connections", "1"))
             .build();
 
     assertThat(problems(spec))

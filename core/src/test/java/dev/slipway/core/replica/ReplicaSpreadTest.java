@@ -157,12 +157,11 @@ class ReplicaSpreadTest {
       Function<PartitionReplicas, List<Integer>> counted) {
     List<Integer> counts =
         brokers.keySet().stream()
-            .map(
-                broker ->
-                    (int)
-                        partitions.stream()
-                            .filter(partition -> counted.apply(partition).contains(broker))
-                            .count())
+            .map(broker ->
+                (int)
+                    partitions.stream()
+                        .filter(partition -> counted.apply(partition).contains(broker))
+                        .count())
             .toList();
     return Collections.max(counts) - Collections.min(counts);
   }
@@ -170,13 +169,12 @@ class ReplicaSpreadTest {
   /** Returns the number of replicas that share a rack with another one of their partition. */
   private static long shared(List<PartitionReplicas> partitions, Map<Integer, String> brokers) {
     return partitions.stream()
-        .mapToLong(
-            partition ->
-                partition.brokers().size()
-                    - partition.brokers().stream()
-                        .map(broker -> rack(broker, brokers))
-                        .distinct()
-                        .count())
+        .mapToLong(partition ->
+            partition.brokers().size()
+                - partition.brokers().stream()
+                    .map(broker -> rack(broker, brokers))
+                    .distinct()
+                    .count())
         .sum();
   }
 
@@ -200,10 +198,9 @@ class ReplicaSpreadTest {
     ReplicaSpread.even(existing, racks).forEach(move -> existing.set(move.partition(), move));
 
     assertThat(existing)
-        .allSatisfy(
-            partition ->
-                assertThat(partition.brokers().stream().map(racks::get).distinct())
-                    .hasSize(Math.min(3, 2 + partition.partition() % 3)));
+        .allSatisfy(partition ->
+            assertThat(partition.brokers().stream().map(racks::get).distinct())
+                .hasSize(Math.min(3, 2 + partition.partition() % 3)));
     assertThat(ReplicaSpread.even(existing, racks)).isEmpty();
   }
 }

@@ -92,9 +92,8 @@ class SpecCopyTest {
                         .group("checkout")
                         .transactionalId("checkout-*")
                         .acl(acl -> acl.topic("pay*").allow(AclSpec.Operation.DELETE))
-                        .acl(
-                            acl ->
-                                acl.group("audit").deny(AclSpec.Operation.READ).host("192.0.2.1"))
+                        .acl(acl ->
+                            acl.group("audit").deny(AclSpec.Operation.READ).host("192.0.2.1"))
                         .admin(true)
                         .authentication(Authentication.MUTUAL_TLS)
                         .producerByteRate(new DataSize(1024))
@@ -110,32 +109,30 @@ class SpecCopyTest {
             .listener(
                 "sso",
                 listener ->
-                    listener.oauth(
-                        provider ->
-                            provider
-                                .issuer("https://sso.example.com")
-                                .signingKeys("https://sso.example.com/keys")
-                                .audience("kafka")
-                                .allowMissingAudience(true)
-                                .userClaim("name")
-                                .ca("provider-ca")))
+                    listener.oauth(provider ->
+                        provider
+                            .issuer("https://sso.example.com")
+                            .signingKeys("https://sso.example.com/keys")
+                            .audience("kafka")
+                            .allowMissingAudience(true)
+                            .userClaim("name")
+                            .ca("provider-ca")))
             .build());
     collect(
         KraftSpec.builder()
             .controllers(1)
-            .layout(
-                layout ->
-                    layout
-                        .firstId(7)
-                        .statefulSet("nodes")
-                        .headlessService("all")
-                        .clientService("any")
-                        .dataFolder("data")
-                        .clientListener("APPS")
-                        .internalListener("BROKER")
-                        .userId(1001)
-                        .port(PortSpec.Use.CONTROLLER, "controller", 9093)
-                        .selectorLabel("app.kubernetes.io/instance", "shop"))
+            .layout(layout ->
+                layout
+                    .firstId(7)
+                    .statefulSet("nodes")
+                    .headlessService("all")
+                    .clientService("any")
+                    .dataFolder("data")
+                    .clientListener("APPS")
+                    .internalListener("BROKER")
+                    .userId(1001)
+                    .port(PortSpec.Use.CONTROLLER, "controller", 9093)
+                    .selectorLabel("app.kubernetes.io/instance", "shop"))
             .build());
     collect(
         NetworkPolicySpec.builder()
@@ -184,9 +181,8 @@ class SpecCopyTest {
         .filter(method -> !method.isBridge())
         .filter(method -> !Modifier.isStatic(method.getModifiers()))
         .filter(method -> method.getParameterCount() == 0)
-        .filter(
-            method ->
-                !Set.of("toBuilder", "toString", "hashCode", "equals").contains(method.getName()))
+        .filter(method ->
+            !Set.of("toBuilder", "toString", "hashCode", "equals").contains(method.getName()))
         .toList();
   }
 

@@ -95,14 +95,13 @@ public final class LinkerdRenderer implements MeshRenderer<Linkerd> {
     return workload.annotations().keySet().stream()
         .filter(key -> key.startsWith("config.linkerd.io/skip-"))
         .sorted()
-        .map(
-            key ->
-                MeshFinding.warning(
-                    MeshCode.OTHER,
-                    workload.named(),
-                    "annotation " + key,
-                    "The annotation " + key + " lets traffic bypass the proxy, without mTLS.",
-                    "remove the annotation"));
+        .map(key ->
+            MeshFinding.warning(
+                MeshCode.OTHER,
+                workload.named(),
+                "annotation " + key,
+                "The annotation " + key + " lets traffic bypass the proxy, without mTLS.",
+                "remove the annotation"));
   }
 
   @Override

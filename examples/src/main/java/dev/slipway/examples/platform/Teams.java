@@ -65,11 +65,9 @@ public record Teams(UpdatableTarget target, String cluster, String namespace) {
       topic.settings().forEach(Teams::requireAllowed);
       next =
           next.toBuilder()
-              .kafka(
-                  kafka ->
-                      kafka.topic(
-                          name,
-                          own -> own.partitions(topic.partitions()).settings(topic.settings())))
+              .kafka(kafka ->
+                  kafka.topic(
+                      name, own -> own.partitions(topic.partitions()).settings(topic.settings())))
               .build()
               .editUser(user, own -> own.write(name).consume(name));
     }

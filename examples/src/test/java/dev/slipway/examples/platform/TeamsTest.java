@@ -43,19 +43,17 @@ class TeamsTest {
         assertThat(write(old, "billing.invoices")).isZero();
         // The team is not the existing user of its name, and can't create a topic.
         assertDenied(old, "billing.other");
-        assertThatThrownBy(
-                () ->
-                    teams.provide(
-                        "billing",
-                        "11111111",
-                        List.of(new Topic("invoices", 1, Map.of("segment.bytes", "100")))))
+        assertThatThrownBy(() ->
+                teams.provide(
+                    "billing",
+                    "11111111",
+                    List.of(new Topic("invoices", 1, Map.of("segment.bytes", "100")))))
             .hasMessageContaining("segment.bytes=100 is not allowed");
-        assertThatThrownBy(
-                () ->
-                    teams.provide(
-                        "billing",
-                        "11111111",
-                        List.of(new Topic("invoices", 1, Map.of("retention.ms", "1")))))
+        assertThatThrownBy(() ->
+                teams.provide(
+                    "billing",
+                    "11111111",
+                    List.of(new Topic("invoices", 1, Map.of("retention.ms", "1")))))
             .satisfies(hasCode(FailureCode.NOT_APPROVED));
 
         teams.remove("billing", "11111111");

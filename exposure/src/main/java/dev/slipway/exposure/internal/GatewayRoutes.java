@@ -72,10 +72,9 @@ final class GatewayRoutes implements RouteApi {
             .list("parents")
             .filter(parent -> name(parent.object("parentRef"), route).equals(gateway))
             .flatMap(parent -> parent.condition("Accepted").stream())
-            .filter(
-                condition ->
-                    condition.text("observedGeneration").isEmpty()
-                        || condition.text("observedGeneration").equals(generation))
+            .filter(condition ->
+                condition.text("observedGeneration").isEmpty()
+                    || condition.text("observedGeneration").equals(generation))
             .toList();
     if (conditions.isEmpty()) {
       return Optional.of(
@@ -88,12 +87,11 @@ final class GatewayRoutes implements RouteApi {
         : conditions
             .get(0)
             .whyNotTrue()
-            .map(
-                reason ->
-                    gateway
-                        + " reports that "
-                        + reason
-                        + ". The Gateway needs a listener with TLS passthrough that allows the route's namespace and host name");
+            .map(reason ->
+                gateway
+                    + " reports that "
+                    + reason
+                    + ". The Gateway needs a listener with TLS passthrough that allows the route's namespace and host name");
   }
 
   private static String name(Fields parent, GenericKubernetesResource route) {
@@ -124,21 +122,19 @@ final class GatewayRoutes implements RouteApi {
           "grant 'list' of gateways in all namespaces; only this check needs that permission");
     }
     return gateways.get().stream()
-        .flatMap(
-            gateway ->
-                Fields.of(gateway)
-                    .object("spec")
-                    .list("listeners")
-                    .filter(listener -> listener.object("tls").text("mode").equals("Passthrough"))
-                    .map(listener -> check(expression, gateway, listener)))
+        .flatMap(gateway ->
+            Fields.of(gateway)
+                .object("spec")
+                .list("listeners")
+                .filter(listener -> listener.object("tls").text("mode").equals("Passthrough"))
+                .map(listener -> check(expression, gateway, listener)))
         .min(Comparator.comparing(Way::outcome))
-        .orElseGet(
-            () ->
-                new Way(
-                    expression,
-                    Outcome.NOT_HERE,
-                    "no Gateway has a listener with TLS passthrough",
-                    "add a listener with the protocol TLS and the mode Passthrough to a Gateway"));
+        .orElseGet(() ->
+            new Way(
+                expression,
+                Outcome.NOT_HERE,
+                "no Gateway has a listener with TLS passthrough",
+                "add a listener with the protocol TLS and the mode Passthrough to a Gateway"));
   }
 
   private static Way check(String expression, GenericKubernetesResource gateway, Fields listener) {
@@ -149,22 +145,20 @@ final class GatewayRoutes implements RouteApi {
         .condition("Programmed")
         .map(Fields::whyNotTrue)
         .orElse(Optional.of("its controller has reported no status"))
-        .map(
-            reason ->
-                new Way(
-                    expression,
-                    Outcome.UNCERTAIN,
-                    name + " is not ready: " + reason,
-                    "check the controller of its GatewayClass"))
-        .orElseGet(
-            () ->
-                new Way(
-                    expression,
-                    Outcome.UNCERTAIN,
-                    name
-                        + " passes TLS through at port "
-                        + listener.text("port")
-                        + "; no connection was tried",
-                    ""));
+        .map(reason ->
+            new Way(
+                expression,
+                Outcome.UNCERTAIN,
+                name + " is not ready: " + reason,
+                "check the controller of its GatewayClass"))
+        .orElseGet(() ->
+            new Way(
+                expression,
+                Outcome.UNCERTAIN,
+                name
+                    + " passes TLS through at port "
+                    + listener.text("port")
+                    + "; no connection was tried",
+                ""));
   }
 }

@@ -49,16 +49,15 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
     listener
         .allotment()
         .flatMap(Allotment::bootstrap)
-        .ifPresent(
-            bootstrap ->
-                services.add(
-                    options(
-                        pods.bootstrap(PodServices.LOAD_BALANCER, bootstrap),
-                        exposure.annotationsOfBootstrap(),
-                        address,
-                        exposure,
-                        listener.name(),
-                        context)));
+        .ifPresent(bootstrap ->
+            services.add(
+                options(
+                    pods.bootstrap(PodServices.LOAD_BALANCER, bootstrap),
+                    exposure.annotationsOfBootstrap(),
+                    address,
+                    exposure,
+                    listener.name(),
+                    context)));
     return Contribution.of(services.stream());
   }
 
@@ -126,14 +125,13 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
     service.editMetadata().addToAnnotations(annotations).endMetadata();
     exposure
         .sharing()
-        .ifPresent(
-            by -> {
-              String key = context.plan().name() + "-" + shared;
-              service.editMetadata().addToAnnotations(by.annotation(), key).endMetadata();
-              if (by == AddressSharing.METALLB) {
-                service.editMetadata().addToAnnotations(METALLB_BEFORE_0_14_9, key).endMetadata();
-              }
-            });
+        .ifPresent(by -> {
+          String key = context.plan().name() + "-" + shared;
+          service.editMetadata().addToAnnotations(by.annotation(), key).endMetadata();
+          if (by == AddressSharing.METALLB) {
+            service.editMetadata().addToAnnotations(METALLB_BEFORE_0_14_9, key).endMetadata();
+          }
+        });
     boolean since122 = context.version().atLeast(1, 22);
     service
         .editSpec()

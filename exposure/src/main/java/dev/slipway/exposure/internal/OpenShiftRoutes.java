@@ -49,19 +49,13 @@ final class OpenShiftRoutes implements RouteApi {
             .object("status")
             .list("ingress")
             .filter(router -> router.text("host").equals(host))
-            .flatMap(
-                router ->
-                    router.condition("Admitted").stream()
-                        .map(
-                            condition ->
-                                condition
-                                    .whyNotTrue()
-                                    .map(
-                                        reason ->
-                                            "router "
-                                                + router.text("routerName")
-                                                + " reports that "
-                                                + reason)))
+            .flatMap(router ->
+                router.condition("Admitted").stream()
+                    .map(condition ->
+                        condition
+                            .whyNotTrue()
+                            .map(reason ->
+                                "router " + router.text("routerName") + " reports that " + reason)))
             .toList();
     if (refusals.isEmpty()) {
       return Optional.of(

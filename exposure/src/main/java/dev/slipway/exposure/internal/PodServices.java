@@ -67,9 +67,8 @@ final class PodServices {
         exposedPort.name(),
         exposedPort.of(),
         exposedPort.gates().stream()
-            .map(
-                port ->
-                    new One(port.pod(), port.service().orElseThrow(), port.port(), port.dialled()))
+            .map(port ->
+                new One(port.pod(), port.service().orElseThrow(), port.port(), port.dialled()))
             .toList(),
         context);
   }

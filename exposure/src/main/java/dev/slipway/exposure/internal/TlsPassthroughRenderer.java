@@ -77,21 +77,20 @@ public final class TlsPassthroughRenderer implements ExposureRenderer<TlsPassthr
     ObjectMeta own = context.routeMetadata(listener, service);
     exposure
         .labels()
-        .forEach(
-            (key, value) -> {
-              if (own.getLabels().containsKey(key)) {
-                throw new ContributionException(
-                    context.plan().name(),
-                    List.of(
-                        "listeners["
-                            + listener.name()
-                            + "].exposure.labels["
-                            + key
-                            + "]: The routes already have this label, so it can't be set to '"
-                            + value
-                            + "'.\n  fix: remove this label(...) from the exposure"));
-              }
-            });
+        .forEach((key, value) -> {
+          if (own.getLabels().containsKey(key)) {
+            throw new ContributionException(
+                context.plan().name(),
+                List.of(
+                    "listeners["
+                        + listener.name()
+                        + "].exposure.labels["
+                        + key
+                        + "]: The routes already have this label, so it can't be set to '"
+                        + value
+                        + "'.\n  fix: remove this label(...) from the exposure"));
+          }
+        });
     ObjectMeta metadata =
         new ObjectMetaBuilder(own)
             .addToLabels(exposure.labels())

@@ -31,11 +31,10 @@ class LoadBalancerRendererTest {
             services(
                 loadBalancerPerBroker().loadBalancerClass(INTERNAL).withoutNodePorts(), version))
         .hasSize(3)
-        .allSatisfy(
-            service -> {
-              assertThat(service.getLoadBalancerClass()).isEqualTo(INTERNAL);
-              assertThat(service.getAllocateLoadBalancerNodePorts()).isFalse();
-            });
+        .allSatisfy(service -> {
+          assertThat(service.getLoadBalancerClass()).isEqualTo(INTERNAL);
+          assertThat(service.getAllocateLoadBalancerNodePorts()).isFalse();
+        });
   }
 
   @Test
@@ -52,11 +51,10 @@ class LoadBalancerRendererTest {
   void sharesAddressByMetalLbAnnotations() {
     assertThat(rendered(loadBalancerPerBroker().sharing(AddressSharing.METALLB), "1.34"))
         .hasSize(3)
-        .allSatisfy(
-            service ->
-                assertThat(service.getMetadata().getAnnotations())
-                    .containsEntry("metallb.io/allow-shared-ip", "kafka-external")
-                    .containsEntry("metallb.universe.tf/allow-shared-ip", "kafka-external"));
+        .allSatisfy(service ->
+            assertThat(service.getMetadata().getAnnotations())
+                .containsEntry("metallb.io/allow-shared-ip", "kafka-external")
+                .containsEntry("metallb.universe.tf/allow-shared-ip", "kafka-external"));
   }
 
   private static List<ServiceSpec> services(LoadBalancerPerBroker exposure, String version) {

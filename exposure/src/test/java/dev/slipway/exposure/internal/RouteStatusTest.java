@@ -72,10 +72,8 @@ class RouteStatusTest {
         .startsWith("Gateway gateways/public reports that Accepted is False, Why: details");
     assertThat(
             List.of(ofTlsRoute(PARENT, "True", 1), ofTlsRoute(Map.of("name", "public"), "True", 2)))
-        .allSatisfy(
-            reason ->
-                assertThat(reason.orElseThrow())
-                    .contains("no status from Gateway gateways/public"));
+        .allSatisfy(reason ->
+            assertThat(reason.orElseThrow()).contains("no status from Gateway gateways/public"));
   }
 
   private static Map<String, ?> router(String name, String host, String admitted) {
@@ -117,11 +115,10 @@ class RouteStatusTest {
   private Stream<Outcome> outcomes(
       boolean servesAll, Optional<List<GenericKubernetesResource>> objects) {
     return renderer.words().entrySet().stream()
-        .map(
-            word ->
-                renderer
-                    .check(word.getKey(), word.getValue(), new Cluster(servesAll, objects))
-                    .orElseThrow())
+        .map(word ->
+            renderer
+                .check(word.getKey(), word.getValue(), new Cluster(servesAll, objects))
+                .orElseThrow())
         .map(Way::outcome);
   }
 

@@ -276,13 +276,11 @@ public final class Istio implements MeshSpec {
    * @return empty if the version was not specified
    */
   public Optional<Boolean> atLeast(int major, int minor) {
-    return version.map(
-        given -> {
-          Matcher parsed = parse(given);
-          int ownMajor = Integer.parseInt(parsed.group(1));
-          return ownMajor > major
-              || (ownMajor == major && Integer.parseInt(parsed.group(2)) >= minor);
-        });
+    return version.map(given -> {
+      Matcher parsed = parse(given);
+      int ownMajor = Integer.parseInt(parsed.group(1));
+      return ownMajor > major || (ownMajor == major && Integer.parseInt(parsed.group(2)) >= minor);
+    });
   }
 
   @Override

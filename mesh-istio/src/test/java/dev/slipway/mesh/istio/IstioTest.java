@@ -128,11 +128,10 @@ class IstioTest {
   void isFoundByItsKind() {
     assertThat(ServiceLoader.load(SpecKind.class))
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.kind()).isEqualTo(istio().kind());
-              assertThat(found.type()).isEqualTo(Istio.class);
-            });
+        .satisfies(found -> {
+          assertThat(found.kind()).isEqualTo(istio().kind());
+          assertThat(found.type()).isEqualTo(Istio.class);
+        });
   }
 
   @Test

@@ -96,10 +96,9 @@ class OpenServiceMeshTest {
   void isFoundByItsKind() {
     assertThat(ServiceLoader.load(SpecKind.class))
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.kind()).isEqualTo(OSM.kind());
-              assertThat(found.type()).isEqualTo(OpenServiceMesh.class);
-            });
+        .satisfies(found -> {
+          assertThat(found.kind()).isEqualTo(OSM.kind());
+          assertThat(found.type()).isEqualTo(OpenServiceMesh.class);
+        });
   }
 }

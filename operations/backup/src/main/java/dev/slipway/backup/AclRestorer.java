@@ -81,12 +81,11 @@ final class AclRestorer {
     Predicate<AclBinding> denies = acl -> acl.entry().permissionType() == AclPermissionType.DENY;
     Predicate<AclBinding> isOfCluster = acl -> acl.pattern().resourceType() == ResourceType.CLUSTER;
     return Stream.of(denies.and(isOfCluster.negate()), denies.or(isOfCluster).negate(), isOfCluster)
-        .map(
-            stage ->
-                acls.stream()
-                    .filter(stage)
-                    .sorted(Comparator.comparing(denies.negate()::test))
-                    .toList())
+        .map(stage ->
+            acls.stream()
+                .filter(stage)
+                .sorted(Comparator.comparing(denies.negate()::test))
+                .toList())
         .filter(stage -> !stage.isEmpty())
         .toList();
   }

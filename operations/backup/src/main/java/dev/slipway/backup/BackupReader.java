@@ -38,11 +38,10 @@ final class BackupReader {
     ClusterSnapshot snapshot =
         files
             .snapshot()
-            .orElseThrow(
-                () ->
-                    new BackupException(
-                        store
-                            + " has no backup\n  fix: pass the directory or store that backup().to(...) has written"));
+            .orElseThrow(() ->
+                new BackupException(
+                    store
+                        + " has no backup\n  fix: pass the directory or store that backup().to(...) has written"));
     if (!files.isFinished()) {
       throw new BackupException(
           "%s has an unfinished backup of cluster '%s'\n  fix: repeat the backup to the same directory or store, which completes the backup"

@@ -60,40 +60,33 @@ record BrokerSettings(KafkaRequests kafka) {
     Config now = ofAnyBroker();
     // In this order, a cleanup policy precedes the retention that it may turn off.
     new TreeMap<>(settings)
-        .forEach(
-            (key, value) -> {
-              ConfigEntry there = now.get(key);
-              if (isUnset(there)) {
-                Optional<Throwable> refusal =
-                    kafka
-                        .configure(
-                            new ConfigResource(ConfigResource.Type.BROKER, ""),
-                            Map.of(key, Optional.of(value)))
-                        .refusal();
-                refusal.ifPresent(
-                    error ->
-                        notes.add(
-                            "the broker setting "
-                                + key
-                                + "="
-                                + value
-                                + " was not restored: "
-                                + error));
-                if (refusal.isEmpty() && there != null) {
-                  awaited.add(key);
-                }
-                return;
-              }
-              // An interrupted restore may have set the value, which other brokers still lack.
-              if (there.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) {
-                awaited.add(key);
-              }
-              if (!value.equals(there.value())) {
+        .forEach((key, value) -> {
+          ConfigEntry there = now.get(key);
+          if (isUnset(there)) {
+            Optional<Throwable> refusal =
+                kafka
+                    .configure(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""),
+                        Map.of(key, Optional.of(value)))
+                    .refusal();
+            refusal.ifPresent(error ->
                 notes.add(
-                    "the broker setting %s is %s (in the backup: %s), as configured for this cluster"
-                        .formatted(key, there.value(), value));
-              }
-            });
+                    "the broker setting " + key + "=" + value + " was not restored: " + error));
+            if (refusal.isEmpty() && there != null) {
+              awaited.add(key);
+            }
+            return;
+          }
+          // An interrupted restore may have set the value, which other brokers still lack.
+          if (there.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) {
+            awaited.add(key);
+          }
+          if (!value.equals(there.value())) {
+            notes.add(
+                "the broker setting %s is %s (in the backup: %s), as configured for this cluster"
+                    .formatted(key, there.value(), value));
+          }
+        });
     await(awaited.stream().filter(key -> key.startsWith("log.")).toList());
     return notes;
   }
@@ -102,12 +95,11 @@ record BrokerSettings(KafkaRequests kafka) {
   static Config afterRestore(Config broker, Map<String, String> settings) {
     Map<String, ConfigEntry> entries = new TreeMap<>();
     broker.entries().forEach(entry -> entries.put(entry.name(), entry));
-    settings.forEach(
-        (key, value) -> {
-          if (isUnset(broker.get(key))) {
-            entries.put(key, new ConfigEntry(key, value));
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (isUnset(broker.get(key))) {
+        entries.put(key, new ConfigEntry(key, value));
+      }
+    });
     return new Config(entries.values());
   }
 

@@ -120,10 +120,9 @@ record ClusterSnapshot(
   /** Returns the compacted topics whose tombstones Kafka may have deleted after this time. */
   List<String> withExpiredTombstones(Duration time) {
     return compacted()
-        .filter(
-            topic ->
-                Long.parseLong(topic.settings().getOrDefault("delete.retention.ms", DAY))
-                    < time.toMillis())
+        .filter(topic ->
+            Long.parseLong(topic.settings().getOrDefault("delete.retention.ms", DAY))
+                < time.toMillis())
         .map(Topic::name)
         .toList();
   }

@@ -106,22 +106,20 @@ final class ClusterSnapshotReader {
           kafka.admin().listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata());
     }
     List<GroupOffset> offsets = new ArrayList<>();
-    requested.forEach(
-        (group, answer) ->
-            kafka
-                .await("offsets of group " + group + " can't be read", answer)
-                .forEach(
-                    (partition, offset) -> {
-                      if (offset != null) {
-                        offsets.add(
-                            new GroupOffset(
-                                group,
-                                partition.topic(),
-                                partition.partition(),
-                                offset.offset(),
-                                offset.metadata()));
-                      }
-                    }));
+    requested.forEach((group, answer) ->
+        kafka
+            .await("offsets of group " + group + " can't be read", answer)
+            .forEach((partition, offset) -> {
+              if (offset != null) {
+                offsets.add(
+                    new GroupOffset(
+                        group,
+                        partition.topic(),
+                        partition.partition(),
+                        offset.offset(),
+                        offset.metadata()));
+              }
+            }));
     return offsets;
   }
 
@@ -168,15 +166,14 @@ final class ClusterSnapshotReader {
         .forEach(named::add);
     new TopicReader(kafka)
         .responses(named)
-        .forEach(
-            (topic, response) -> {
-              if (response.is(TopicAuthorizationException.class)) {
-                notes.add(
-                    "topic "
-                        + topic
-                        + ", if it exists, is not backed up: this client is not authorized to describe it");
-              }
-            });
+        .forEach((topic, response) -> {
+          if (response.is(TopicAuthorizationException.class)) {
+            notes.add(
+                "topic "
+                    + topic
+                    + ", if it exists, is not backed up: this client is not authorized to describe it");
+          }
+        });
   }
 
   private List<Quota> quotas() {
@@ -193,11 +190,10 @@ final class ClusterSnapshotReader {
   private void notePasswords() {
     optional("passwords (SCRAM)", kafka.admin().describeUserScramCredentials().all())
         .filter(users -> !users.isEmpty())
-        .ifPresent(
-            users ->
-                notes.add(
-                    "passwords (SCRAM) of "
-                        + users.keySet()
-                        + " are not backed up, since Kafka doesn't return them"));
+        .ifPresent(users ->
+            notes.add(
+                "passwords (SCRAM) of "
+                    + users.keySet()
+                    + " are not backed up, since Kafka doesn't return them"));
   }
 }

@@ -44,13 +44,12 @@ final class ConfigResources {
     Map<ConfigResource, Config> described =
         kafka
             .response(kafka.admin().describeConfigs(found).all())
-            .orElse(
-                error -> {
-                  notes.add(
-                      "settings of groups and client metrics subscriptions are not backed up: "
-                          + error);
-                  return Map.of();
-                });
+            .orElse(error -> {
+              notes.add(
+                  "settings of groups and client metrics subscriptions are not backed up: "
+                      + error);
+              return Map.of();
+            });
     return described.entrySet().stream()
         .map(resource -> settings(resource.getKey(), resource.getValue()))
         .sorted(Comparator.comparing(ResourceSettings::type).thenComparing(ResourceSettings::name))

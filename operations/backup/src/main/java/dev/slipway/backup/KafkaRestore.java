@@ -159,16 +159,15 @@ final class KafkaRestore implements ExtendedRestore {
             .put(offset.of(), new OffsetAndMetadata(translation.of(offset), offset.metadata()));
       }
     }
-    byGroup.forEach(
-        (group, its) ->
-            kafka
-                .retry(
-                    UnknownTopicOrPartitionException.class,
-                    () -> kafka.await(kafka.admin().alterConsumerGroupOffsets(group, its).all()))
-                .get(
-                    "offsets of group "
-                        + group
-                        + " can't be set (stop the group's consumers, then restore again to continue)"));
+    byGroup.forEach((group, its) ->
+        kafka
+            .retry(
+                UnknownTopicOrPartitionException.class,
+                () -> kafka.await(kafka.admin().alterConsumerGroupOffsets(group, its).all()))
+            .get(
+                "offsets of group "
+                    + group
+                    + " can't be set (stop the group's consumers, then restore again to continue)"));
   }
 
   @Override

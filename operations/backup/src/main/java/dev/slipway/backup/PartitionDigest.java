@@ -34,16 +34,15 @@ final class PartitionDigest {
   /** Returns the digest of each partition in a backup. */
   static Map<TopicPartition, PartitionDigest> of(BackupReader backup) throws IOException {
     Map<TopicPartition, PartitionDigest> prints = new TreeMap<>(PartitionNames.IN_ORDER);
-    backup.read(
-        part -> {
-          for (Optional<Run> run = part.run(); run.isPresent(); run = part.run()) {
-            PartitionDigest print = of(run.get().partition(), prints);
-            for (int i = 0; i < run.get().size(); i++) {
-              BackupRecord record = part.next();
-              print.add(record.timestamp, record.key, record.value, record.headers);
-            }
-          }
-        });
+    backup.read(part -> {
+      for (Optional<Run> run = part.run(); run.isPresent(); run = part.run()) {
+        PartitionDigest print = of(run.get().partition(), prints);
+        for (int i = 0; i < run.get().size(); i++) {
+          BackupRecord record = part.next();
+          print.add(record.timestamp, record.key, record.value, record.headers);
+        }
+      }
+    });
     return prints;
   }
 
@@ -97,22 +96,20 @@ final class PartitionDigest {
   static List<String> differences(
       Map<TopicPartition, PartitionDigest> expected, Map<TopicPartition, PartitionDigest> actual) {
     List<String> differences = new ArrayList<>();
-    expected.forEach(
-        (partition, print) -> {
-          PartitionDigest other = actual.getOrDefault(partition, new PartitionDigest());
-          if (other.records != print.records) {
-            differences.add(
-                "%s: %d records (expected: %d)".formatted(partition, other.records, print.records));
-          } else if (!MessageDigest.isEqual(print.digest.digest(), other.digest.digest())) {
-            differences.add(partition + ": different records");
-          }
-        });
-    actual.forEach(
-        (partition, print) -> {
-          if (!expected.containsKey(partition)) {
-            differences.add("%s: %d records (expected: 0)".formatted(partition, print.records));
-          }
-        });
+    expected.forEach((partition, print) -> {
+      PartitionDigest other = actual.getOrDefault(partition, new PartitionDigest());
+      if (other.records != print.records) {
+        differences.add(
+            "%s: %d records (expected: %d)".formatted(partition, other.records, print.records));
+      } else if (!MessageDigest.isEqual(print.digest.digest(), other.digest.digest())) {
+        differences.add(partition + ": different records");
+      }
+    });
+    actual.forEach((partition, print) -> {
+      if (!expected.containsKey(partition)) {
+        differences.add("%s: %d records (expected: 0)".formatted(partition, print.records));
+      }
+    });
     return differences;
   }
 }

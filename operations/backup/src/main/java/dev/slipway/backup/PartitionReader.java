@@ -60,12 +60,11 @@ final class PartitionReader {
       Map<TopicPartition, Long> from,
       Map<TopicPartition, Long> to) {
     this.consumer = consumer;
-    to.forEach(
-        (partition, end) -> {
-          if (from.getOrDefault(partition, 0L) < end) {
-            ends.put(partition, end);
-          }
-        });
+    to.forEach((partition, end) -> {
+      if (from.getOrDefault(partition, 0L) < end) {
+        ends.put(partition, end);
+      }
+    });
     consumer.assign(ends.keySet());
     ends.keySet().forEach(partition -> consumer.seek(partition, from.getOrDefault(partition, 0L)));
   }
@@ -225,9 +224,8 @@ final class PartitionReader {
           ends.keySet().stream()
               .filter(each -> there.contains(each.topic()))
               .collect(
-                  Collectors.partitioningBy(
-                      each ->
-                          each.partition() < topics.getOrDefault(each.topic(), List.of()).size()));
+                  Collectors.partitioningBy(each ->
+                      each.partition() < topics.getOrDefault(each.topic(), List.of()).size()));
       stopReadingMissing(others.getOrDefault(false, List.of()));
       consumer.endOffsets(others.getOrDefault(true, List.of()), QUIET).forEach(this::limitEnd);
     } catch (TimeoutException brokersAreBusyOrDown) {

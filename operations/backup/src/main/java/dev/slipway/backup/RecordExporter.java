@@ -145,11 +145,9 @@ final class RecordExporter {
       there = parts.size();
       Map<String, TopicDescription> topics = topicReader.described();
       read.keySet()
-          .removeIf(
-              partition ->
-                  !topics.containsKey(partition.topic())
-                      || topics.get(partition.topic()).partitions().size()
-                          <= partition.partition());
+          .removeIf(partition ->
+              !topics.containsKey(partition.topic())
+                  || topics.get(partition.topic()).partitions().size() <= partition.partition());
       Map<TopicPartition, Long> now = reader.ends(read.keySet());
       long more =
           now.entrySet().stream()

@@ -50,10 +50,9 @@ record RestoreMarker(
       next.values().stream()
           .flatMap(List::stream)
           .filter(record -> record.key() != null)
-          .forEach(
-              record ->
-                  settings.put(
-                      new String(record.key(), StandardCharsets.UTF_8), parse(record.value())));
+          .forEach(record ->
+              settings.put(
+                  new String(record.key(), StandardCharsets.UTF_8), parse(record.value())));
     }
     return settings;
   }
@@ -80,18 +79,15 @@ record RestoreMarker(
     try {
       awaitTimestamps(producer, TimestampType.CREATE_TIME);
       List<Future<RecordMetadata>> sent = new ArrayList<>();
-      former.forEach(
-          (topic, settings) ->
-              sent.add(
-                  send(
-                      producer,
-                      new ProducerRecord<>(
-                          name,
-                          0,
-                          topic.getBytes(StandardCharsets.UTF_8),
-                          JSON.valueToTree(settings)
-                              .toString()
-                              .getBytes(StandardCharsets.UTF_8)))));
+      former.forEach((topic, settings) ->
+          sent.add(
+              send(
+                  producer,
+                  new ProducerRecord<>(
+                      name,
+                      0,
+                      topic.getBytes(StandardCharsets.UTF_8),
+                      JSON.valueToTree(settings).toString().getBytes(StandardCharsets.UTF_8)))));
       sent.forEach(this::await);
       change.run();
       awaitTimestamps(producer, TimestampType.LOG_APPEND_TIME);

@@ -29,12 +29,11 @@ final class RestoreProgress {
     this.counts = Map.copyOf(ends);
     // The retention may have deleted all records. The empty digest stays if the last offset has no
     // record, such as for a transaction marker.
-    firsts.forEach(
-        (partition, first) -> {
-          if (first < ends.getOrDefault(partition, 0L)) {
-            last.put(partition, new byte[0]);
-          }
-        });
+    firsts.forEach((partition, first) -> {
+      if (first < ends.getOrDefault(partition, 0L)) {
+        last.put(partition, new byte[0]);
+      }
+    });
   }
 
   static RestoreProgress none() {

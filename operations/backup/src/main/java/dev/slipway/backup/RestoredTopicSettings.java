@@ -68,13 +68,12 @@ final class RestoredTopicSettings {
     Map<String, Map<String, String>> former = new HashMap<>();
     List<String> changed = new ArrayList<>();
     settings(topics)
-        .forEach(
-            (topic, config) -> {
-              if (!TopicSettingRules.isKept(config, keeping)) {
-                changed.add(topic);
-                former.put(topic, formerOfChanged(topic, config, keeping));
-              }
-            });
+        .forEach((topic, config) -> {
+          if (!TopicSettingRules.isKept(config, keeping)) {
+            changed.add(topic);
+            former.put(topic, formerOfChanged(topic, config, keeping));
+          }
+        });
     if (changed.isEmpty() && existing.isEmpty()) {
       return;
     }
@@ -104,12 +103,11 @@ final class RestoredTopicSettings {
     Map<String, Map<String, String>> own = new HashMap<>(existing);
     own.keySet().retainAll(topics);
     settings(topics)
-        .forEach(
-            (topic, config) -> {
-              if (!TopicSettingRules.isKept(config, keeping)) {
-                own.put(topic, formerOfChanged(topic, config, keeping));
-              }
-            });
+        .forEach((topic, config) -> {
+          if (!TopicSettingRules.isKept(config, keeping)) {
+            own.put(topic, formerOfChanged(topic, config, keeping));
+          }
+        });
     List<Config> brokers =
         new BrokerSettings(kafka)
             .ofEachBroker().stream()
@@ -152,16 +150,14 @@ final class RestoredTopicSettings {
                 ? values(keeping.keySet(), former)
                 : rules.changes(topic, replicas.applyAsInt(topic), known, keeping.keySet());
         set(topic.name(), changes, keeping.keySet())
-            .forEach(
-                (key, value) ->
-                    value.ifPresentOrElse(text -> own.put(key, text), () -> own.remove(key)));
+            .forEach((key, value) ->
+                value.ifPresentOrElse(text -> own.put(key, text), () -> own.remove(key)));
       }
       brokers.stream()
-          .flatMap(
-              broker ->
-                  Retention.of(own, broker)
-                      .warning(topic.name(), Retention.of(topic, snapshot), records, Instant.now())
-                      .stream())
+          .flatMap(broker ->
+              Retention.of(own, broker)
+                  .warning(topic.name(), Retention.of(topic, snapshot), records, Instant.now())
+                  .stream())
           .findFirst()
           .ifPresent(notes::add);
     }
@@ -191,21 +187,20 @@ final class RestoredTopicSettings {
   private Map<String, Optional<String>> filterAccepted(
       String topic, Map<String, Optional<String>> changes, Set<String> keeping) {
     Map<String, Optional<String>> taken = new LinkedHashMap<>();
-    changes.forEach(
-        (name, value) -> {
-          Optional<Throwable> rejection =
-              rejection(topic, writer.validateSettings(topic, Map.of(name, value)));
-          if (rejection.isEmpty()) {
-            taken.put(name, value);
-          } else {
-            notes.add(
-                "%s was restored without %s=%s, which the cluster rejects: %s"
-                    .formatted(topic, name, value.orElse(""), rejection.get()));
-            if (keeping.contains(name)) {
-              taken.put(name, Optional.empty());
-            }
-          }
-        });
+    changes.forEach((name, value) -> {
+      Optional<Throwable> rejection =
+          rejection(topic, writer.validateSettings(topic, Map.of(name, value)));
+      if (rejection.isEmpty()) {
+        taken.put(name, value);
+      } else {
+        notes.add(
+            "%s was restored without %s=%s, which the cluster rejects: %s"
+                .formatted(topic, name, value.orElse(""), rejection.get()));
+        if (keeping.contains(name)) {
+          taken.put(name, Optional.empty());
+        }
+      }
+    });
     return taken;
   }
 

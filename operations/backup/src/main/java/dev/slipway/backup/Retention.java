@@ -40,16 +40,14 @@ record Retention(String policy, long millis, long bytes) {
     long millis =
         value("retention.ms", own, broker)
             .map(Long::parseLong)
-            .or(
-                () ->
-                    setting("log.retention.minutes", broker)
-                        .map(Long::parseLong)
-                        .map(TimeUnit.MINUTES::toMillis))
-            .or(
-                () ->
-                    setting("log.retention.hours", broker)
-                        .map(Long::parseLong)
-                        .map(TimeUnit.HOURS::toMillis))
+            .or(() ->
+                setting("log.retention.minutes", broker)
+                    .map(Long::parseLong)
+                    .map(TimeUnit.MINUTES::toMillis))
+            .or(() ->
+                setting("log.retention.hours", broker)
+                    .map(Long::parseLong)
+                    .map(TimeUnit.HOURS::toMillis))
             .orElseGet(() -> Long.parseLong(DEFAULTS.getOrDefault("retention.ms", "")));
     long bytes = value("retention.bytes", own, broker).map(Long::parseLong).orElse(-1L);
     return new Retention(policy, millis < 0 ? UNLIMITED : millis, bytes < 0 ? UNLIMITED : bytes);
@@ -92,10 +90,9 @@ record Retention(String policy, long millis, long bytes) {
               .formatted(name, bytes));
     }
     return stricterThan(original)
-        .map(
-            setting ->
-                "%s has a %s. Brokers delete records that the original cluster would keep, unless you change %s"
-                    .formatted(name, setting, setting.key()));
+        .map(setting ->
+            "%s has a %s. Brokers delete records that the original cluster would keep, unless you change %s"
+                .formatted(name, setting, setting.key()));
   }
 
   /** Returns a setting by which this retention deletes records that another one keeps. */

@@ -124,14 +124,13 @@ final class SnapshotTopics {
     Set<String> unknown = new TreeSet<>();
     reader
         .responses(topics)
-        .forEach(
-            (topic, response) -> {
-              if (response.is(UnknownTopicOrPartitionException.class)) {
-                unknown.add(topic);
-              } else {
-                described.put(topic, response.get(topic + " can't be described"));
-              }
-            });
+        .forEach((topic, response) -> {
+          if (response.is(UnknownTopicOrPartitionException.class)) {
+            unknown.add(topic);
+          } else {
+            described.put(topic, response.get(topic + " can't be described"));
+          }
+        });
     return unknown;
   }
 
@@ -141,40 +140,35 @@ final class SnapshotTopics {
     described.keySet().removeIf(name -> name.startsWith(TopicRestorer.RESTORE_MARKER));
     Map<TopicPartition, List<Integer>> moves =
         Response.of(reader::moves)
-            .orElse(
-                error -> {
-                  notes.add(
-                      "reassignments can't be listed, so the backup may have too high a replication factor for partitions that move: "
-                          + error);
-                  return Map.of();
-                });
+            .orElse(error -> {
+              notes.add(
+                  "reassignments can't be listed, so the backup may have too high a replication factor for partitions that move: "
+                      + error);
+              return Map.of();
+            });
     Map<String, Map<String, String>> settings = settings(described);
     Map<TopicPartition, Long> firsts = offsets(described, OffsetSpec.earliest(), COMMITTED);
     Map<TopicPartition, Long> all = offsets(described, OffsetSpec.latest(), UNCOMMITTED);
     Map<TopicPartition, Long> ends = offsets(described, OffsetSpec.latest(), COMMITTED);
-    ends.forEach(
-        (partition, end) -> {
-          long more = all.getOrDefault(partition, end) - end;
-          if (more > 0) {
-            notes.add(
-                "%s: the backup lacks %s from %d on, since a transaction was open"
-                    .formatted(partition, Quantities.count(more, "offset"), end));
-          }
-        });
+    ends.forEach((partition, end) -> {
+      long more = all.getOrDefault(partition, end) - end;
+      if (more > 0) {
+        notes.add(
+            "%s: the backup lacks %s from %d on, since a transaction was open"
+                .formatted(partition, Quantities.count(more, "offset"), end));
+      }
+    });
     return described.values().stream()
-        .map(
-            topic ->
-                new Topic(
-                    topic.name(),
-                    topic.topicId().toString(),
-                    TopicReader.replicas(topic, moves).getMax(),
-                    settings.getOrDefault(topic.name(), Map.of()),
-                    TopicReader.partitions(List.of(topic)).keySet().stream()
-                        .map(
-                            each ->
-                                new Range(
-                                    firsts.getOrDefault(each, 0L), ends.getOrDefault(each, 0L)))
-                        .toList()))
+        .map(topic ->
+            new Topic(
+                topic.name(),
+                topic.topicId().toString(),
+                TopicReader.replicas(topic, moves).getMax(),
+                settings.getOrDefault(topic.name(), Map.of()),
+                TopicReader.partitions(List.of(topic)).keySet().stream()
+                    .map(each ->
+                        new Range(firsts.getOrDefault(each, 0L), ends.getOrDefault(each, 0L)))
+                    .toList()))
         .toList();
   }
 
@@ -246,12 +240,10 @@ final class SnapshotTopics {
                     .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
             errors.keySet().stream()
                 .map(topic)
-                .forEach(
-                    name ->
-                        topics.computeIfPresent(
-                            name,
-                            (same, before) ->
-                                before.topicId().equals(ids.get(name)) ? before : null));
+                .forEach(name ->
+                    topics.computeIfPresent(
+                        name,
+                        (same, before) -> before.topicId().equals(ids.get(name)) ? before : null));
             errors.keySet().removeIf(key -> !topics.containsKey(topic.apply(key)));
           }
           missing.retainAll(errors.keySet());

@@ -72,23 +72,21 @@ record TopicSettingRules(List<String> notes) {
             .anyMatch(setting -> setting.getValue().equals(keeping.get(setting.getKey())));
     Map<String, String> former = new TreeMap<>(present);
     if (hasTemporaryValues) {
-      keeping.forEach(
-          (key, temporary) ->
-              former.computeIfPresent(
-                  key, (same, value) -> value.equals(temporary) ? recorded.get(key) : value));
+      keeping.forEach((key, temporary) ->
+          former.computeIfPresent(
+              key, (same, value) -> value.equals(temporary) ? recorded.get(key) : value));
     }
     return former;
   }
 
   static boolean isKept(Config config, Map<String, String> keeping) {
     return keeping.entrySet().stream()
-        .allMatch(
-            setting -> {
-              ConfigEntry entry = config.get(setting.getKey());
-              return entry != null
-                  && TopicReader.isOwn(entry)
-                  && setting.getValue().equals(entry.value());
-            });
+        .allMatch(setting -> {
+          ConfigEntry entry = config.get(setting.getKey());
+          return entry != null
+              && TopicReader.isOwn(entry)
+              && setting.getValue().equals(entry.value());
+        });
   }
 
   Map<String, Optional<String>> changes(
@@ -102,16 +100,15 @@ record TopicSettingRules(List<String> notes) {
           MINIMUM, (key, value) -> Integer.toString(Math.min(copies, Integer.parseInt(value))));
     }
     Map<String, Optional<String>> changes = new LinkedHashMap<>();
-    wanted.forEach(
-        (key, value) -> {
-          if (known.contains(key)) {
-            changes.put(key, Optional.of(value));
-          } else {
-            notes.add(
-                "%s was restored without %s=%s, which this version of Kafka doesn't support"
-                    .formatted(topic.name(), key, value));
-          }
-        });
+    wanted.forEach((key, value) -> {
+      if (known.contains(key)) {
+        changes.put(key, Optional.of(value));
+      } else {
+        notes.add(
+            "%s was restored without %s=%s, which this version of Kafka doesn't support"
+                .formatted(topic.name(), key, value));
+      }
+    });
     for (String key : keeping) {
       if (!wanted.containsKey(key)) {
         changes.put(key, Optional.empty());

@@ -42,10 +42,9 @@ final class BackupProgram {
       for (Map.Entry<ConfigResource, Map<String, String>> one : SETTINGS.entrySet()) {
         List<AlterConfigOp> changes = new ArrayList<>();
         one.getValue()
-            .forEach(
-                (key, value) ->
-                    changes.add(
-                        new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+            .forEach((key, value) ->
+                changes.add(
+                    new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
         admin.incrementalAlterConfigs(Map.of(one.getKey(), changes)).all().get();
       }
       notes.addAll(settingsNotes(source.backup().to(folder)));

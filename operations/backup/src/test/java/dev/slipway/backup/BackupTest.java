@@ -195,10 +195,9 @@ class BackupTest {
           .contains(
               "orders has replication factor 1 (in the backup: 2), since the cluster has fewer"
                   + " brokers")
-          .anyMatch(
-              note ->
-                  note.startsWith(
-                      "orders was restored without segment.bytes=100000, which the cluster rejects: "));
+          .anyMatch(note ->
+              note.startsWith(
+                  "orders was restored without segment.bytes=100000, which the cluster rejects: "));
       assertThat(restored.restore().differencesTo(store)).isEmpty();
       assertThat(admin.listConsumerGroupOffsets("shop").partitionsToOffsetAndMetadata().get())
           .containsEntry(ORDERS, new OffsetAndMetadata(2, "after the abort"))
@@ -337,16 +336,15 @@ class BackupTest {
       producer.commitTransaction();
       // The marker of a commit is written after the call has returned.
       TopicPartition stock = new TopicPartition("states", 0);
-      Until.met(
-          () ->
-              admin
-                      .listOffsets(
-                          Map.of(stock, OffsetSpec.latest()),
-                          new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
-                      .partitionResult(stock)
-                      .get()
-                      .offset()
-                  >= 4);
+      Until.met(() ->
+          admin
+                  .listOffsets(
+                      Map.of(stock, OffsetSpec.latest()),
+                      new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                  .partitionResult(stock)
+                  .get()
+                  .offset()
+              >= 4);
 
       assertThat(source.backup().to(another).records()).isEqualTo(95);
 

@@ -20,14 +20,13 @@ class FolderStoreTest {
     assertThat(store.names()).isEmpty();
     store.write("whole", out -> out.write(1));
 
-    assertThatThrownBy(
-            () ->
-                store.write(
-                    "whole",
-                    out -> {
-                      out.write(new byte[1_000_000]);
-                      throw new IOException("full");
-                    }))
+    assertThatThrownBy(() ->
+            store.write(
+                "whole",
+                out -> {
+                  out.write(new byte[1_000_000]);
+                  throw new IOException("full");
+                }))
         .hasMessage("full");
 
     assertThat(store.names()).containsExactly("whole");

@@ -30,12 +30,11 @@ class PartitionReaderTest {
     consumer.updateEndOffsets(Map.of(ORDERS, 7L));
     consumer.schedulePollTask(
         () -> consumer.setPollException(new OffsetOutOfRangeException(Map.of(ORDERS, 3L))));
-    consumer.schedulePollTask(
-        () -> {
-          for (long offset : new long[] {5, 6}) {
-            consumer.addRecord(new ConsumerRecord<>("orders", 0, offset, null, new byte[1]));
-          }
-        });
+    consumer.schedulePollTask(() -> {
+      for (long offset : new long[] {5, 6}) {
+        consumer.addRecord(new ConsumerRecord<>("orders", 0, offset, null, new byte[1]));
+      }
+    });
 
     assertThat(reader.next().get(ORDERS)).hasSize(2);
 

@@ -84,17 +84,15 @@ class RestoreIntoSpecificationTest {
 
     try (EmbeddedDeployment kafka =
             (kraft ? cluster("specified").kraft(1) : cluster("specified").zookeeper(1))
-                .kafka(
-                    brokers -> {
-                      brokers
-                          .brokers(2)
-                          .setting("log.initial.task.delay.ms", "86400000")
-                          .setting("log.retention.ms", "-1")
-                          .setting("log.cleaner.enable", "false");
-                      TOPICS.forEach(
-                          (name, settings) ->
-                              brokers.topic(name, topic -> settings.forEach(topic::setting)));
-                    })
+                .kafka(brokers -> {
+                  brokers
+                      .brokers(2)
+                      .setting("log.initial.task.delay.ms", "86400000")
+                      .setting("log.retention.ms", "-1")
+                      .setting("log.cleaner.enable", "false");
+                  TOPICS.forEach((name, settings) ->
+                      brokers.topic(name, topic -> settings.forEach(topic::setting)));
+                })
                 .deployTo(target);
         Admin admin = Admin.create(kafka.clientSettings())) {
       assertThatThrownBy(() -> kafka.restore().from(folder))
@@ -107,10 +105,9 @@ class RestoreIntoSpecificationTest {
           kafka
               .restore()
               .acceptRetentionLoss()
-              .progress(
-                  progress -> {
-                    throw new IllegalCallerException("interrupted");
-                  });
+              .progress(progress -> {
+                throw new IllegalCallerException("interrupted");
+              });
       assertThatThrownBy(() -> interrupted.from(folder)).isInstanceOf(IllegalCallerException.class);
 
       List<String> notes = kafka.restore().acceptRetentionLoss().from(folder).notes();
@@ -191,14 +188,12 @@ class RestoreIntoSpecificationTest {
             .build();
     try (EmbeddedDeployment kafka =
         cluster(strict)
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.NONE)
-                        .user("billing", user -> user.produce("*").requestPercentage(50))
-                        .user("intern", user -> user.consume("*"))
-                        .user(
-                            "former", user -> user.authentication(Authentication.NONE).admin(true)))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.NONE)
+                    .user("billing", user -> user.produce("*").requestPercentage(50))
+                    .user("intern", user -> user.consume("*"))
+                    .user("former", user -> user.authentication(Authentication.NONE).admin(true)))
             .deployTo(target)) {
       Permissions.allowAll(kafka.clientSettings(), "foreign");
       Permissions.allowAll(kafka.clientSettings(), "*");
@@ -225,23 +220,21 @@ class RestoreIntoSpecificationTest {
     ClusterSpec spec =
         cluster("many")
             .kraft()
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .setting(
-                            "authorizer.class.name",
-                            "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                        .setting("super.users", "User:ANONYMOUS"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(1)
+                    .setting(
+                        "authorizer.class.name",
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                    .setting("super.users", "User:ANONYMOUS"))
             .build();
     List<AclBinding> acls =
         IntStream.range(0, 10_500)
-            .mapToObj(
-                number ->
-                    new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, "t" + number, PatternType.LITERAL),
-                        new AccessControlEntry(
-                            "User:app", "*", AclOperation.READ, AclPermissionType.ALLOW)))
+            .mapToObj(number ->
+                new AclBinding(
+                    new ResourcePattern(ResourceType.TOPIC, "t" + number, PatternType.LITERAL),
+                    new AccessControlEntry(
+                        "User:app", "*", AclOperation.READ, AclPermissionType.ALLOW)))
             .toList();
     try (EmbeddedDeployment kafka = target.deploy(spec);
         Admin admin = Admin.create(kafka.clientSettings())) {

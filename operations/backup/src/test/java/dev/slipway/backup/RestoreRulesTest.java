@@ -118,10 +118,9 @@ class RestoreRulesTest {
 
   @Test
   void findsRecordsOfOtherProducers() {
-    assertThatCode(
-            () ->
-                RestoreChecks.requireAlone(
-                    Map.of(ORDERS, 3L), Map.of(ORDERS, 3L, new TopicPartition("empty", 0), 0L)))
+    assertThatCode(() ->
+            RestoreChecks.requireAlone(
+                Map.of(ORDERS, 3L), Map.of(ORDERS, 3L, new TopicPartition("empty", 0), 0L)))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> RestoreChecks.requireAlone(Map.of(ORDERS, 3L), Map.of(ORDERS, 4L)))
         .hasMessageContaining("{orders-0=4}");
@@ -145,17 +144,16 @@ class RestoreRulesTest {
   private static Config config(ConfigSource source, Map<String, String> settings) {
     return new Config(
         settings.entrySet().stream()
-            .map(
-                one ->
-                    new ConfigEntry(
-                        one.getKey(),
-                        one.getValue(),
-                        source,
-                        false,
-                        false,
-                        List.of(),
-                        ConfigEntry.ConfigType.STRING,
-                        ""))
+            .map(one ->
+                new ConfigEntry(
+                    one.getKey(),
+                    one.getValue(),
+                    source,
+                    false,
+                    false,
+                    List.of(),
+                    ConfigEntry.ConfigType.STRING,
+                    ""))
             .toList());
   }
 
@@ -483,11 +481,10 @@ class RestoreRulesTest {
         ClusterSpec.builder()
             .quorum(new CombinedKraft())
             .kafka(kafka -> kafka.brokers(1))
-            .security(
-                security ->
-                    security
-                        .deleteOtherUsers(deletesOthers)
-                        .user("bob", user -> user.authentication(Authentication.SCRAM_SHA_512)))
+            .security(security ->
+                security
+                    .deleteOtherUsers(deletesOthers)
+                    .user("bob", user -> user.authentication(Authentication.SCRAM_SHA_512)))
             .build();
     return new RestoredPermissions(
         snapshot(1, specified),

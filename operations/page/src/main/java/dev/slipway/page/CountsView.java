@@ -82,17 +82,15 @@ final class CountsView {
     Map<TopicPartition, Log> readable = new HashMap<>();
     offsets
         .ends()
-        .forEach(
-            (partition, end) -> {
-              Log log =
-                  logs.computeIfAbsent(
-                      partition,
-                      first -> new Log(Objects.requireNonNull(ids.get(partition.topic()))));
-              log.end = end;
-              if (log.offsets() > 0 && offsets.withLeader().contains(partition)) {
-                readable.put(partition, log);
-              }
-            });
+        .forEach((partition, end) -> {
+          Log log =
+              logs.computeIfAbsent(
+                  partition, first -> new Log(Objects.requireNonNull(ids.get(partition.topic()))));
+          log.end = end;
+          if (log.offsets() > 0 && offsets.withLeader().contains(partition)) {
+            readable.put(partition, log);
+          }
+        });
     return readable;
   }
 
@@ -105,10 +103,9 @@ final class CountsView {
                     .collect(
                         Collectors.toMap(
                             partition -> partition, partition -> OffsetSpec.earliest())));
-    readable.forEach(
-        (partition, log) ->
-            PageClients.ifAvailable(starts.partitionResult(partition))
-                .ifPresent(start -> log.start = start.offset()));
+    readable.forEach((partition, log) ->
+        PageClients.ifAvailable(starts.partitionResult(partition))
+            .ifPresent(start -> log.start = start.offset()));
   }
 
   /** Checks the producers of the partitions that have grown. */
@@ -116,17 +113,15 @@ final class CountsView {
     Map<TopicPartition, Log> grown = new HashMap<>(readable);
     grown.values().removeIf(log -> log.hasMarkers || log.plainUntil == log.end);
     DescribeProducersResult producers = clients.admin().describeProducers(grown.keySet());
-    grown.forEach(
-        (partition, log) ->
-            PageClients.ifAvailable(producers.partitionResult(partition))
-                .ifPresent(
-                    state -> {
-                      if (state.activeProducers().stream().anyMatch(CountsView::hasMarker)) {
-                        log.hasMarkers = true;
-                      } else {
-                        log.plainUntil = log.end;
-                      }
-                    }));
+    grown.forEach((partition, log) ->
+        PageClients.ifAvailable(producers.partitionResult(partition))
+            .ifPresent(state -> {
+              if (state.activeProducers().stream().anyMatch(CountsView::hasMarker)) {
+                log.hasMarkers = true;
+              } else {
+                log.plainUntil = log.end;
+              }
+            }));
   }
 
   /** Checks whether a producer has ended a transaction, which sets the coordinator's epoch. */
@@ -146,14 +141,13 @@ final class CountsView {
                 .filter(topic -> outdated || !compacted.containsKey(topic))
                 .collect(Collectors.toSet()))
         .values()
-        .forEach(
-            (topic, settings) ->
-                PageClients.ifAvailable(settings)
-                    .map(config -> config.get(TopicConfig.CLEANUP_POLICY_CONFIG))
-                    .map(ConfigEntry::value)
-                    .map(policy -> policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT))
-                    // The gaps stay if compaction is switched off.
-                    .ifPresent(now -> compacted.merge(topic.name(), now, Boolean::logicalOr)));
+        .forEach((topic, settings) ->
+            PageClients.ifAvailable(settings)
+                .map(config -> config.get(TopicConfig.CLEANUP_POLICY_CONFIG))
+                .map(ConfigEntry::value)
+                .map(policy -> policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT))
+                // The gaps stay if compaction is switched off.
+                .ifPresent(now -> compacted.merge(topic.name(), now, Boolean::logicalOr)));
   }
 
   /** The last known state of a partition. */

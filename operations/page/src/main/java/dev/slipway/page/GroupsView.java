@@ -28,19 +28,18 @@ record GroupsView(PageClients clients, TopicsView topics) {
     var descriptions =
         names.stream().map(admin.describeConsumerGroups(names).describedGroups()::get).toList();
     return IntStream.range(0, names.size())
-        .mapToObj(
-            i ->
-                Map.<String, Object>of(
-                    "name",
-                    names.get(i),
-                    "members",
-                    PageClients.ifAvailable(descriptions.get(i))
-                        .map(group -> Integer.toString(group.members().size()))
-                        .orElse("?"),
-                    "lag",
-                    PageClients.ifAvailable(offsets.get(i))
-                        .map(this::lag)
-                        .orElse(List.of(Map.of("text", "no coordinator")))))
+        .mapToObj(i ->
+            Map.<String, Object>of(
+                "name",
+                names.get(i),
+                "members",
+                PageClients.ifAvailable(descriptions.get(i))
+                    .map(group -> Integer.toString(group.members().size()))
+                    .orElse("?"),
+                "lag",
+                PageClients.ifAvailable(offsets.get(i))
+                    .map(this::lag)
+                    .orElse(List.of(Map.of("text", "no coordinator")))))
         .toList();
   }
 
@@ -48,34 +47,32 @@ record GroupsView(PageClients clients, TopicsView topics) {
   private List<Map<String, Object>> lag(Map<TopicPartition, OffsetAndMetadata> committed) {
     Map<TopicPartition, Long> ends = topics.offsets().ends();
     Map<String, Map<Integer, List<Long>>> lag = new TreeMap<>();
-    committed.forEach(
-        (partition, offset) -> {
-          Long end = ends.get(partition);
-          if (end != null && offset != null) {
-            lag.computeIfAbsent(partition.topic(), first -> new TreeMap<>())
-                .put(
-                    partition.partition(),
-                    List.of(
-                        (long) partition.partition(),
-                        offset.offset(),
-                        end,
-                        Math.max(0, end - offset.offset())));
-          }
-        });
+    committed.forEach((partition, offset) -> {
+      Long end = ends.get(partition);
+      if (end != null && offset != null) {
+        lag.computeIfAbsent(partition.topic(), first -> new TreeMap<>())
+            .put(
+                partition.partition(),
+                List.of(
+                    (long) partition.partition(),
+                    offset.offset(),
+                    end,
+                    Math.max(0, end - offset.offset())));
+      }
+    });
     return lag.entrySet().stream()
-        .map(
-            topic ->
-                Map.<String, Object>of(
-                    "text",
-                    topic.getKey()
-                        + ": "
-                        + topic.getValue().values().stream()
-                            .mapToLong(partition -> partition.get(3))
-                            .sum(),
-                    "topic",
-                    topic.getKey(),
-                    "partitions",
-                    List.copyOf(topic.getValue().values())))
+        .map(topic ->
+            Map.<String, Object>of(
+                "text",
+                topic.getKey()
+                    + ": "
+                    + topic.getValue().values().stream()
+                        .mapToLong(partition -> partition.get(3))
+                        .sum(),
+                "topic",
+                topic.getKey(),
+                "partitions",
+                List.copyOf(topic.getValue().values())))
         .toList();
   }
 }

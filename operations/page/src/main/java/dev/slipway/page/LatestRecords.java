@@ -44,10 +44,9 @@ final class LatestRecords {
   /** Returns the fields of the records that contain a text, or whose partition's name does. */
   List<Map<String, Object>> containing(SearchText text) {
     return snapshot()
-        .filter(
-            entry ->
-                text.isIn(entry.record().topic() + "-" + entry.record().partition())
-                    || texts.contains(entry.record(), text))
+        .filter(entry ->
+            text.isIn(entry.record().topic() + "-" + entry.record().partition())
+                || texts.contains(entry.record(), text))
         .map(Entry::fields)
         .toList();
   }
@@ -62,9 +61,8 @@ final class LatestRecords {
 
   private static long size(ConsumerRecord<byte[], byte[]> record) {
     return Stream.of(record.headers().toArray())
-            .mapToLong(
-                header ->
-                    header.key().length() + (header.value() == null ? 0L : header.value().length))
+            .mapToLong(header ->
+                header.key().length() + (header.value() == null ? 0L : header.value().length))
             .sum()
         + record.serializedKeySize()
         + record.serializedValueSize();

@@ -71,10 +71,8 @@ final class PageClients {
             1 << 16,
             "fetch.max.wait.ms",
             100));
-    return KafkaClients.making(
-        () ->
-            new KafkaConsumer<>(
-                settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+    return KafkaClients.making(() ->
+        new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
   }
 
   boolean hasQuorum() {

@@ -80,13 +80,12 @@ final class RecordText {
 
   private String headers(ConsumerRecord<byte[], byte[]> record) {
     return Stream.of(record.headers().toArray())
-        .map(
-            header ->
-                header.key()
-                    + ": "
-                    + (header.key().equalsIgnoreCase("authorization")
-                        ? Secrets.MASK
-                        : Secrets.masked(header.key(), text(header.value()))))
+        .map(header ->
+            header.key()
+                + ": "
+                + (header.key().equalsIgnoreCase("authorization")
+                    ? Secrets.MASK
+                    : Secrets.masked(header.key(), text(header.value()))))
         .collect(Collectors.joining("\n"));
   }
 
@@ -106,12 +105,10 @@ final class RecordText {
     return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError()
         ? Optional.empty()
         : Optional.of(text.flip().toString())
-            .filter(
-                decoded ->
-                    decoded
-                        .chars()
-                        .noneMatch(
-                            one -> Character.isISOControl(one) && !Character.isWhitespace(one)));
+            .filter(decoded ->
+                decoded
+                    .chars()
+                    .noneMatch(one -> Character.isISOControl(one) && !Character.isWhitespace(one)));
   }
 
   /** Returns hexadecimal digits, after the numbers that Kafka's serializers write as these. */

@@ -54,14 +54,13 @@ final class RecordsView {
 
   /** Removes what was read of topics that were deleted and created again. */
   private void removeReplaced(Map<String, Uuid> present) {
-    present.forEach(
-        (topic, id) -> {
-          Uuid former = ids.put(topic, id);
-          if (former != null && !former.equals(id)) {
-            positions.keySet().removeIf(partition -> partition.topic().equals(topic));
-            latest.remove(topic);
-          }
-        });
+    present.forEach((topic, id) -> {
+      Uuid former = ids.put(topic, id);
+      if (former != null && !former.equals(id)) {
+        positions.keySet().removeIf(partition -> partition.topic().equals(topic));
+        latest.remove(topic);
+      }
+    });
     ids.keySet().retainAll(present.keySet());
   }
 
@@ -71,14 +70,13 @@ final class RecordsView {
     if (!reader.assignment().equals(ends.keySet())) {
       reader.assign(ends.keySet());
     }
-    ends.forEach(
-        (partition, end) -> {
-          long first = Math.max(0, end - LatestRecords.MAX_RECORDS);
-          if (positions.getOrDefault(partition, -1L) < first) {
-            reader.seek(partition, first);
-            positions.put(partition, first);
-          }
-        });
+    ends.forEach((partition, end) -> {
+      long first = Math.max(0, end - LatestRecords.MAX_RECORDS);
+      if (positions.getOrDefault(partition, -1L) < first) {
+        reader.seek(partition, first);
+        positions.put(partition, first);
+      }
+    });
     return reader;
   }
 

@@ -129,14 +129,13 @@ final class StatusView {
     Map<String, Boolean> listeners = new TreeMap<>();
     report.results().stream()
         .filter(result -> result.probe().equals("round trip"))
-        .forEach(
-            result ->
-                listeners.merge(
-                    BrokerSubject.parse(result.subject())
-                        .map(BrokerSubject::listener)
-                        .orElse(result.subject()),
-                    result.passed(),
-                    Boolean::logicalAnd));
+        .forEach(result ->
+            listeners.merge(
+                BrokerSubject.parse(result.subject())
+                    .map(BrokerSubject::listener)
+                    .orElse(result.subject()),
+                result.passed(),
+                Boolean::logicalAnd));
     return Map.of(
         "passed",
         report.passed(),
@@ -152,26 +151,23 @@ final class StatusView {
 
   List<Map<String, String>> listeners() {
     return deployment.plan().listeners().stream()
-        .map(
-            listener ->
-                Map.of(
-                    "name",
-                    listener.kafkaName(),
-                    "protocol",
-                    listener.security().protocol(),
-                    "route",
-                    listener.port() == 0 || listener.opensOutside()
-                        ? "from here"
-                        : "through a forwarded port",
-                    "addresses",
-                    deployment.bootstrapServers(listener.name()),
-                    "settings",
-                    new TreeMap<>(settings(listener.name()))
-                        .entrySet().stream()
-                            .map(
-                                setting ->
-                                    property(setting.getKey(), setting.getValue().toString()))
-                            .collect(Collectors.joining("\n"))))
+        .map(listener ->
+            Map.of(
+                "name",
+                listener.kafkaName(),
+                "protocol",
+                listener.security().protocol(),
+                "route",
+                listener.port() == 0 || listener.opensOutside()
+                    ? "from here"
+                    : "through a forwarded port",
+                "addresses",
+                deployment.bootstrapServers(listener.name()),
+                "settings",
+                new TreeMap<>(settings(listener.name()))
+                    .entrySet().stream()
+                        .map(setting -> property(setting.getKey(), setting.getValue().toString()))
+                        .collect(Collectors.joining("\n"))))
         .toList();
   }
 
@@ -206,11 +202,10 @@ final class StatusView {
     return Stream.concat(Stream.of(opened), Stream.ofNullable(last).map(ClusterStatus::plan))
         .flatMap(plan -> plan.workloads().stream())
         .map(WorkloadPlan::asked)
-        .flatMap(
-            nodes ->
-                Stream.concat(
-                    nodes.settings().entrySet().stream(),
-                    nodes.pod().environment().entrySet().stream()))
+        .flatMap(nodes ->
+            Stream.concat(
+                nodes.settings().entrySet().stream(),
+                nodes.pod().environment().entrySet().stream()))
         .filter(setting -> Secrets.isSecret(setting.getKey()) && !setting.getValue().isBlank())
         .map(Map.Entry::getValue)
         .sorted(Comparator.comparingInt(String::length).reversed())

@@ -53,12 +53,11 @@ record TopicRequests(Deployment deployment, RecordText texts) {
   }
 
   Object records(Map<String, String> query) {
-    return withClients(
-        clients -> {
-          try (TopicSearch search = new TopicSearch(clients, texts, topic(query))) {
-            return search.before(query.getOrDefault("before", ""), text(query));
-          }
-        });
+    return withClients(clients -> {
+      try (TopicSearch search = new TopicSearch(clients, texts, topic(query))) {
+        return search.before(query.getOrDefault("before", ""), text(query));
+      }
+    });
   }
 
   /** Returns the whole of one record. It is read again unless it is among the latest. */
@@ -72,12 +71,11 @@ record TopicRequests(Deployment deployment, RecordText texts) {
   }
 
   private ConsumerRecord<byte[], byte[]> read(RecordId id) {
-    return withClients(
-        clients -> {
-          try (TopicSearch search = new TopicSearch(clients, texts, id.partition().topic())) {
-            return search.find(id);
-          }
-        });
+    return withClients(clients -> {
+      try (TopicSearch search = new TopicSearch(clients, texts, id.partition().topic())) {
+        return search.find(id);
+      }
+    });
   }
 
   static SearchText text(Map<String, String> query) {
@@ -94,42 +92,39 @@ record TopicRequests(Deployment deployment, RecordText texts) {
   /** Returns the settings that aren't Kafka's defaults, and the ACLs that apply to the topic. */
   Object details(Map<String, String> query) {
     String topic = topic(query);
-    return withClients(
-        clients ->
-            Map.of(
-                "settings",
-                    clients
-                        .kafka()
-                        .await(new TopicReader(clients.kafka()).requestSettings(topic))
-                        .entries()
-                        .stream()
-                        .filter(entry -> !entry.isDefault())
-                        .sorted(Comparator.comparing(ConfigEntry::name))
-                        .map(
-                            entry ->
-                                List.of(
-                                    entry.name(),
-                                    entry.isSensitive()
-                                        ? Secrets.MASK
-                                        : Secrets.masked(
-                                            entry.name(), String.valueOf(entry.value())),
-                                    TopicReader.isOwn(entry) ? "topic" : "brokers"))
-                        .toList(),
-                "acls",
-                    PageClients.ifAvailable(
-                            clients
-                                .admin()
-                                .describeAcls(
-                                    new AclBindingFilter(
-                                        new ResourcePatternFilter(
-                                            ResourceType.TOPIC, topic, PatternType.MATCH),
-                                        AccessControlEntryFilter.ANY))
-                                .values())
-                        .orElse(List.of())
-                        .stream()
-                        .sorted(Comparator.comparing(AclBinding::toString))
-                        .map(TopicRequests::acl)
-                        .toList()));
+    return withClients(clients ->
+        Map.of(
+            "settings",
+                clients
+                    .kafka()
+                    .await(new TopicReader(clients.kafka()).requestSettings(topic))
+                    .entries()
+                    .stream()
+                    .filter(entry -> !entry.isDefault())
+                    .sorted(Comparator.comparing(ConfigEntry::name))
+                    .map(entry ->
+                        List.of(
+                            entry.name(),
+                            entry.isSensitive()
+                                ? Secrets.MASK
+                                : Secrets.masked(entry.name(), String.valueOf(entry.value())),
+                            TopicReader.isOwn(entry) ? "topic" : "brokers"))
+                    .toList(),
+            "acls",
+                PageClients.ifAvailable(
+                        clients
+                            .admin()
+                            .describeAcls(
+                                new AclBindingFilter(
+                                    new ResourcePatternFilter(
+                                        ResourceType.TOPIC, topic, PatternType.MATCH),
+                                    AccessControlEntryFilter.ANY))
+                            .values())
+                    .orElse(List.of())
+                    .stream()
+                    .sorted(Comparator.comparing(AclBinding::toString))
+                    .map(TopicRequests::acl)
+                    .toList()));
   }
 
   private static List<String> acl(AclBinding acl) {
@@ -156,17 +151,16 @@ record TopicRequests(Deployment deployment, RecordText texts) {
       throw new IllegalArgumentException("Only Kafka writes to its internal topics.");
     }
     Object unused =
-        withClients(
-            clients -> {
-              try (Producer<String, String> producer = clients.newProducer()) {
-                return Response.await(
-                        producer.send(
-                            new ProducerRecord<>(
-                                topic, key.isEmpty() ? null : key, form.getOrDefault("value", ""))),
-                        Deadline.never())
-                    .get();
-              }
-            });
+        withClients(clients -> {
+          try (Producer<String, String> producer = clients.newProducer()) {
+            return Response.await(
+                    producer.send(
+                        new ProducerRecord<>(
+                            topic, key.isEmpty() ? null : key, form.getOrDefault("value", ""))),
+                    Deadline.never())
+                .get();
+          }
+        });
   }
 
   private static String topic(Map<String, String> fields) {

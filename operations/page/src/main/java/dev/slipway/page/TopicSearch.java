@@ -66,11 +66,10 @@ final class TopicSearch implements AutoCloseable {
         position.isEmpty() ? all.endOffsets(readable) : parsed(position, partitions);
     List<Log> logs =
         partitions.stream()
-            .map(
-                partition -> {
-                  long end = ends.getOrDefault(partition, 0L);
-                  return new Log(partition, starts.getOrDefault(partition, end), end);
-                })
+            .map(partition -> {
+              long end = ends.getOrDefault(partition, 0L);
+              return new Log(partition, starts.getOrDefault(partition, end), end);
+            })
             .toList();
     List<ConsumerRecord<byte[], byte[]>> page = new ArrayList<>();
     Deadline search = Deadline.exact(SEARCH);
@@ -154,9 +153,8 @@ final class TopicSearch implements AutoCloseable {
                     log ->
                         new Range(
                             Math.max(log.start, log.searchedFrom - window), log.searchedFrom)));
-    ranges.forEach(
-        (partition, range) ->
-            Objects.requireNonNull(byPartition.get(partition)).searchedFrom = range.from());
+    ranges.forEach((partition, range) ->
+        Objects.requireNonNull(byPartition.get(partition)).searchedFrom = range.from());
     read(
         all,
         ranges,
@@ -191,12 +189,11 @@ final class TopicSearch implements AutoCloseable {
         page.stream().map(TopicSearch::key).collect(Collectors.toCollection(HashSet::new));
     read(committed, ranges, record -> aborted.remove(key(record)));
     return page.stream()
-        .map(
-            record ->
-                texts.of(
-                    record,
-                    isOpen.test(record) ? "open" : aborted.contains(key(record)) ? "aborted" : "",
-                    MAX_TEXT_LENGTH))
+        .map(record ->
+            texts.of(
+                record,
+                isOpen.test(record) ? "open" : aborted.contains(key(record)) ? "aborted" : "",
+                MAX_TEXT_LENGTH))
         .toList();
   }
 

@@ -78,15 +78,14 @@ final class TopicsView {
         "topics",
         topics.stream()
             .limit(MAX_TOPICS)
-            .map(
-                topic ->
-                    Map.of(
-                        "name",
-                        topic.name(),
-                        "partitions",
-                        topic.partitions().stream()
-                            .map(partition -> partition(topic.name(), partition))
-                            .toList()))
+            .map(topic ->
+                Map.of(
+                    "name",
+                    topic.name(),
+                    "partitions",
+                    topic.partitions().stream()
+                        .map(partition -> partition(topic.name(), partition))
+                        .toList()))
             .toList());
   }
 
@@ -109,10 +108,9 @@ final class TopicsView {
     ListOffsetsResult ends = clients.admin().listOffsets(withLeader);
     withLeader
         .keySet()
-        .forEach(
-            partition ->
-                PageClients.ifAvailable(ends.partitionResult(partition))
-                    .ifPresent(end -> next.put(partition, end.offset())));
+        .forEach(partition ->
+            PageClients.ifAvailable(ends.partitionResult(partition))
+                .ifPresent(end -> next.put(partition, end.offset())));
     offsets = new Offsets(topics, next, withLeader.keySet());
   }
 

@@ -42,13 +42,12 @@ class PageRecordsTest {
   }
 
   private static void awaitCount(Browser browser, String topic, String count) throws Exception {
-    Until.met(
-        () ->
-            browser
-                .evaluate(
-                    "document.querySelector(`#topics tr[data-key='${arguments[0]}']`)?.cells[1].textContent",
-                    topic)
-                .equals(count));
+    Until.met(() ->
+        browser
+            .evaluate(
+                "document.querySelector(`#topics tr[data-key='${arguments[0]}']`)?.cells[1].textContent",
+                topic)
+            .equals(count));
   }
 
   /** Searches for a text, and checks that it finds one record, whose line has the other text. */
@@ -71,15 +70,14 @@ class PageRecordsTest {
         EmbeddedDeployment kafka =
             cluster("shop")
                 .kraft()
-                .kafka(
-                    brokers ->
-                        brokers
-                            .brokers(1)
-                            .topic(
-                                "orders",
-                                topic -> topic.partitions(3).setting("retention.ms", "7200000"))
-                            .topic("dead")
-                            .topic("prices", topic -> topic.setting("cleanup.policy", "compact")))
+                .kafka(brokers ->
+                    brokers
+                        .brokers(1)
+                        .topic(
+                            "orders",
+                            topic -> topic.partitions(3).setting("retention.ms", "7200000"))
+                        .topic("dead")
+                        .topic("prices", topic -> topic.setting("cleanup.policy", "compact")))
                 .secured(security -> security.user("billing", user -> user.consume("ord*")))
                 .deployTo(EmbeddedTarget.create());
         TestClient client = TestClient.of(kafka);
@@ -97,10 +95,8 @@ class PageRecordsTest {
           .topic("orders")
           .sendRecords(
               IntStream.range(0, 900)
-                  .mapToObj(
-                      i ->
-                          new ProducerRecord<>(
-                              "orders", i % 3, now + i, "key", "<order " + i + ">"))
+                  .mapToObj(i ->
+                      new ProducerRecord<>("orders", i % 3, now + i, "key", "<order " + i + ">"))
                   .toList());
       admin
           .alterConsumerGroupOffsets(
@@ -176,15 +172,13 @@ class PageRecordsTest {
         EmbeddedDeployment kafka =
             cluster("many")
                 .kraft()
-                .kafka(
-                    brokers -> {
-                      brokers
-                          .brokers(1)
-                          .topic("zebra")
-                          .setting(
-                              "log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-                      IntStream.range(0, 205).forEach(i -> brokers.topic("t" + i));
-                    })
+                .kafka(brokers -> {
+                  brokers
+                      .brokers(1)
+                      .topic("zebra")
+                      .setting("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+                  IntStream.range(0, 205).forEach(i -> brokers.topic("t" + i));
+                })
                 .deployTo(EmbeddedTarget.create());
         TestClient client = TestClient.of(kafka);
         Admin admin = Admin.create(kafka.clientSettings())) {
@@ -193,10 +187,8 @@ class PageRecordsTest {
           .topic("t0")
           .sendRecords(
               IntStream.range(0, 100)
-                  .mapToObj(
-                      i ->
-                          new ProducerRecord<>(
-                              "t0", 0, 1_700_000_000_000_000L, "key", "micro " + i))
+                  .mapToObj(i ->
+                      new ProducerRecord<>("t0", 0, 1_700_000_000_000_000L, "key", "micro " + i))
                   .toList());
       browser.await("records", "micro 99");
       toggle(browser, "t0", 0);

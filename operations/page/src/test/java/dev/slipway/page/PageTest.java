@@ -53,18 +53,17 @@ class PageTest {
         EmbeddedDeployment kafka =
             cluster("shop")
                 .zookeeper(3)
-                .kafka(
-                    brokers ->
-                        brokers
-                            .brokers(3)
-                            .topic("orders", topic -> topic.partitions(3))
-                            .topic(
-                                "payments",
-                                topic ->
-                                    topic
-                                        .partitions(3)
-                                        .replicas(1)
-                                        .setting("min.insync.replicas", "1")))
+                .kafka(brokers ->
+                    brokers
+                        .brokers(3)
+                        .topic("orders", topic -> topic.partitions(3))
+                        .topic(
+                            "payments",
+                            topic ->
+                                topic
+                                    .partitions(3)
+                                    .replicas(1)
+                                    .setting("min.insync.replicas", "1")))
                 .deployTo(EmbeddedTarget.create().oneProcessPerNode())) {
       TimeLimit opening = TimeLimit.in(Until.LIMIT);
       browser.open(kafka.page().url());
@@ -136,9 +135,8 @@ class PageTest {
         EmbeddedDeployment kafka =
             cluster("safe")
                 .kraft()
-                .kafka(
-                    brokers ->
-                        brokers.brokers(1).topic("orders").setting("plugin.password", "planted-1"))
+                .kafka(brokers ->
+                    brokers.brokers(1).topic("orders").setting("plugin.password", "planted-1"))
                 .secured(security -> security.listener("client", Authentication.SCRAM_SHA_512))
                 .deployTo(EmbeddedTarget.create())) {
       browser.open(kafka.page().url());

@@ -16,7 +16,8 @@ class SearchTextTest {
           2
         ],
         "count": 2
-      }""";
+      }\
+      """;
 
   @Test
   void findsEveryPartOfOneFormInTheOther() {

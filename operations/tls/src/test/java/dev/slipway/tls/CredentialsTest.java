@@ -134,13 +134,12 @@ class CredentialsTest {
     }
     String saved = "\uFEFF" + pem.replace("\n", " \r\n  ") + "# a comment";
 
-    assertThatCode(
-            () ->
-                GivenCertificate.of(
-                    factory.toPkcs8(saved),
-                    saved,
-                    company.certificate(),
-                    List.of("Broker-0.Example.com", "fd00:0::1")))
+    assertThatCode(() ->
+            GivenCertificate.of(
+                factory.toPkcs8(saved),
+                saved,
+                company.certificate(),
+                List.of("Broker-0.Example.com", "fd00:0::1")))
         .doesNotThrowAnyException();
   }
 

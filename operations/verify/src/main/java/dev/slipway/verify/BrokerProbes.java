@@ -59,16 +59,15 @@ final class BrokerProbes {
     for (int id : brokers.ids()) {
       results.add(registration(id, registered.remove(id), failure, took));
     }
-    registered.forEach(
-        (id, endpoint) ->
-            results.add(
-                ProbeResult.failed(
-                    "registration",
-                    brokers.subject(id),
-                    took,
-                    endpoint.toString(),
-                    "no such broker",
-                    "a broker of another cluster uses the same ZooKeeper chroot")));
+    registered.forEach((id, endpoint) ->
+        results.add(
+            ProbeResult.failed(
+                "registration",
+                brokers.subject(id),
+                took,
+                endpoint.toString(),
+                "no such broker",
+                "a broker of another cluster uses the same ZooKeeper chroot")));
     return results;
   }
 

@@ -97,14 +97,13 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
     plan.spec()
         .kafka()
         .settings()
-        .forEach(
-            (name, value) -> {
-              if (SettingValues.isLiteral(value) && !Secrets.isSecret(name)) {
-                names.add(name);
-              } else {
-                names.remove(name);
-              }
-            });
+        .forEach((name, value) -> {
+          if (SettingValues.isLiteral(value) && !Secrets.isSecret(name)) {
+            names.add(name);
+          } else {
+            names.remove(name);
+          }
+        });
     return names;
   }
 
@@ -125,18 +124,17 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
     List<String> unequal = new ArrayList<>();
     for (String name : names()) {
       Map<String, List<Integer>> brokers = new TreeMap<>();
-      reported.forEach(
-          (id, settings) -> {
-            if (!isSetForOne(name, settings)) {
-              brokers
-                  .computeIfAbsent(
-                      Optional.ofNullable(settings.get(name))
-                          .map(used -> SettingValues.canonical(name, used.value()))
-                          .orElse("not set"),
-                      first -> new ArrayList<>())
-                  .add(id);
-            }
-          });
+      reported.forEach((id, settings) -> {
+        if (!isSetForOne(name, settings)) {
+          brokers
+              .computeIfAbsent(
+                  Optional.ofNullable(settings.get(name))
+                      .map(used -> SettingValues.canonical(name, used.value()))
+                      .orElse("not set"),
+                  first -> new ArrayList<>())
+              .add(id);
+        }
+      });
       if (brokers.size() > 1) {
         unequal.add(
             name
@@ -162,11 +160,10 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
       Optional<String> planned = plan.brokers().get(0).config().value(name);
       reported.values().stream()
           .flatMap(settings -> Stream.ofNullable(settings.get(name)))
-          .filter(
-              used ->
-                  planned
-                      .map(value -> !SettingValues.areSame(name, value, used.value()))
-                      .orElseGet(() -> !isDefault(name, used.value())))
+          .filter(used ->
+              planned
+                  .map(value -> !SettingValues.areSame(name, value, used.value()))
+                  .orElseGet(() -> !isDefault(name, used.value())))
           .forEach(used -> others.add(name + "=" + used.value()));
     }
     if (!others.isEmpty()) {
@@ -187,22 +184,19 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
   private void noteVersions(Map<Integer, Map<String, SettingInForce>> reported, Deadline deadline) {
     String specified = plan.spec().kafka().version();
     Map<BrokerProtocol, List<Integer>> brokers = new TreeMap<>();
-    reported.forEach(
-        (id, settings) ->
-            version(id, settings, deadline)
-                .ifPresent(
-                    version ->
-                        brokers.computeIfAbsent(version, first -> new ArrayList<>()).add(id)));
+    reported.forEach((id, settings) ->
+        version(id, settings, deadline)
+            .ifPresent(
+                version -> brokers.computeIfAbsent(version, first -> new ArrayList<>()).add(id)));
     BrokerProtocol.of(specified).ifPresent(brokers::remove);
-    brokers.forEach(
-        (version, ids) ->
-            notes.add(
-                "brokers "
-                    + ids
-                    + " run Kafka "
-                    + version
-                    + ", but the specification has "
-                    + specified));
+    brokers.forEach((version, ids) ->
+        notes.add(
+            "brokers "
+                + ids
+                + " run Kafka "
+                + version
+                + ", but the specification has "
+                + specified));
   }
 
   /** Returns the version of a broker. With ZooKeeper, only its default protocol shows it. */

@@ -72,19 +72,16 @@ record Causes(
       return false;
     }
     return listeners.stream()
-        .flatMap(
-            brokers ->
-                brokers.ids().stream().filter(id -> brokers.subject(id).equals(failure.subject())))
+        .flatMap(brokers ->
+            brokers.ids().stream().filter(id -> brokers.subject(id).equals(failure.subject())))
         .anyMatch(this::respondsAtForwardedPort);
   }
 
   private boolean respondsAtForwardedPort(int broker) {
     return listeners.stream()
         .filter(brokers -> !external.contains(brokers.door().listener()))
-        .anyMatch(
-            brokers ->
-                results.stream()
-                    .anyMatch(other -> showsResponseOf(brokers.subject(broker), other)));
+        .anyMatch(brokers ->
+            results.stream().anyMatch(other -> showsResponseOf(brokers.subject(broker), other)));
   }
 
   private Optional<String> failedPrerequisite(ProbeResult failure) {

@@ -70,9 +70,8 @@ public final class ClusterVerifier implements Verifier {
     results.addAll(unreachable);
     List<Door> doors =
         all.stream()
-            .filter(
-                door ->
-                    unreachable.stream().noneMatch(one -> one.subject().equals(door.listener())))
+            .filter(door ->
+                unreachable.stream().noneMatch(one -> one.subject().equals(door.listener())))
             .toList();
     List<Door> permitted = selectPermitted(plan, doors, notes);
     // Read-only probes can retry for half of the time. The other half is for writing and reading
@@ -122,18 +121,16 @@ public final class ClusterVerifier implements Verifier {
         if (exposed.allotment().isPresent()) {
           permitted.stream()
               .filter(door -> door.listener().equals(exposed.kafkaName()))
-              .forEach(
-                  door -> {
-                    beginIdentityProbes(BrokerAddresses.of(plan, door), tasks, settled);
-                    exposed
-                        .bootstrapAddress()
-                        .ifPresent(
-                            address ->
-                                tasks.begin(
-                                    BootstrapProbe.NAME,
-                                    door.listener(),
-                                    () -> new BootstrapProbe(door, address).run(settled)));
-                  });
+              .forEach(door -> {
+                beginIdentityProbes(BrokerAddresses.of(plan, door), tasks, settled);
+                exposed
+                    .bootstrapAddress()
+                    .ifPresent(address ->
+                        tasks.begin(
+                            BootstrapProbe.NAME,
+                            door.listener(),
+                            () -> new BootstrapProbe(door, address).run(settled)));
+              });
         }
       }
       if (plan.spec().kafka().rackLabel().isPresent() && !permitted.isEmpty()) {
@@ -228,12 +225,11 @@ public final class ClusterVerifier implements Verifier {
       ClusterPlan plan, Access access, ProbeRunner tasks, Deadline settled) {
     plan.quorum()
         .find(QuorumPlan.Existing.class)
-        .ifPresent(
-            existing ->
-                tasks.begin(
-                    ExistingQuorumProbe.NAME,
-                    "zookeeper",
-                    () -> new ExistingQuorumProbe(existing.servers(), access).run(settled)));
+        .ifPresent(existing ->
+            tasks.begin(
+                ExistingQuorumProbe.NAME,
+                "zookeeper",
+                () -> new ExistingQuorumProbe(existing.servers(), access).run(settled)));
     if (!plan.servers().isEmpty()) {
       tasks.begin(
           "quorum", "zookeeper", () -> new QuorumProbes(plan.servers(), access).run(settled));
@@ -266,12 +262,11 @@ public final class ClusterVerifier implements Verifier {
       tasks.begin(MetricsProbe.NAME, target.name(), () -> probe.served(target, settled));
     }
     plan.companion(CompanionPlan.Role.PROMETHEUS)
-        .ifPresent(
-            prometheus ->
-                tasks.begin(
-                    MetricsProbe.NAME,
-                    prometheus.name(),
-                    () -> probe.collected(plan, prometheus, deadline)));
+        .ifPresent(prometheus ->
+            tasks.begin(
+                MetricsProbe.NAME,
+                prometheus.name(),
+                () -> probe.collected(plan, prometheus, deadline)));
   }
 
   /**
@@ -291,15 +286,14 @@ public final class ClusterVerifier implements Verifier {
     }
     return doors.stream()
         .filter(door -> door.brokers().size() < plan.brokers().size())
-        .map(
-            door ->
-                ProbeResult.inconclusive(
-                    "registration",
-                    door.listener(),
-                    Duration.ZERO,
-                    "addresses of " + Quantities.count(door.brokers().size(), "broker"),
-                    "addresses of " + Quantities.count(plan.brokers().size(), "broker"),
-                    "the other brokers can't be reached from here"))
+        .map(door ->
+            ProbeResult.inconclusive(
+                "registration",
+                door.listener(),
+                Duration.ZERO,
+                "addresses of " + Quantities.count(door.brokers().size(), "broker"),
+                "addresses of " + Quantities.count(plan.brokers().size(), "broker"),
+                "the other brokers can't be reached from here"))
         .toList();
   }
 

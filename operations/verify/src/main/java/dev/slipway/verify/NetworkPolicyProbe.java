@@ -71,21 +71,11 @@ final class NetworkPolicyProbe {
     return attempts.stream()
         .filter(attempt -> attempt.met() == Met.UNKNOWN)
         .findFirst()
-        .map(
-            unknown ->
-                ProbeResult.inconclusive(
-                    NAME,
-                    subject,
-                    took,
-                    "not tested at " + unknown.node(),
-                    EXPECTED,
-                    unknown.detail()))
-        .orElseGet(
-            () ->
-                ProbeResult.passed(
-                    NAME,
-                    subject,
-                    took,
-                    "blocked at " + attempts.size() + " of " + attempts.size()));
+        .map(unknown ->
+            ProbeResult.inconclusive(
+                NAME, subject, took, "not tested at " + unknown.node(), EXPECTED, unknown.detail()))
+        .orElseGet(() ->
+            ProbeResult.passed(
+                NAME, subject, took, "blocked at " + attempts.size() + " of " + attempts.size()));
   }
 }

@@ -52,16 +52,15 @@ final class NodePortProbe {
           && forwarded.stream().limit(1).anyMatch(other -> responds(other, deadline))) {
         limit
             .poll(Duration.ofMillis(200), () -> whyNotConnected(door, deadline), Optional::isEmpty)
-            .ifPresent(
-                seen ->
-                    failures.add(
-                        ProbeResult.failed(
-                            NAME,
-                            door.listener(),
-                            begin.elapsed(),
-                            seen,
-                            "a connection to each broker",
-                            Causes.UNREACHABLE)));
+            .ifPresent(seen ->
+                failures.add(
+                    ProbeResult.failed(
+                        NAME,
+                        door.listener(),
+                        begin.elapsed(),
+                        seen,
+                        "a connection to each broker",
+                        Causes.UNREACHABLE)));
       }
     }
     return failures;
@@ -70,12 +69,10 @@ final class NodePortProbe {
   /** Returns the listeners whose plan passes a test. */
   static List<Door> select(ClusterPlan plan, List<Door> doors, Predicate<ListenerPlan> which) {
     return doors.stream()
-        .filter(
-            door ->
-                plan.listeners().stream()
-                    .anyMatch(
-                        listener ->
-                            listener.kafkaName().equals(door.listener()) && which.test(listener)))
+        .filter(door ->
+            plan.listeners().stream()
+                .anyMatch(listener ->
+                    listener.kafkaName().equals(door.listener()) && which.test(listener)))
         .toList();
   }
 
@@ -83,10 +80,9 @@ final class NodePortProbe {
     return listener.opensOutside()
         && listener
             .allotment()
-            .filter(
-                given ->
-                    given.needs().hostPort()
-                        || given.needs().hasServices(ExposureNeeds.ServiceType.NODE_PORT))
+            .filter(given ->
+                given.needs().hostPort()
+                    || given.needs().hasServices(ExposureNeeds.ServiceType.NODE_PORT))
             .isPresent();
   }
 

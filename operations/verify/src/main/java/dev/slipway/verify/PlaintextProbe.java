@@ -96,10 +96,9 @@ final class PlaintextProbe {
     return attempts.stream()
         .filter(attempt -> attempt.met() == Met.UNKNOWN)
         .findFirst()
-        .map(
-            unknown ->
-                ProbeResult.inconclusive(
-                    NAME, place, took, seen, expected, unknown.node() + ": " + unknown.detail()))
+        .map(unknown ->
+            ProbeResult.inconclusive(
+                NAME, place, took, seen, expected, unknown.node() + ": " + unknown.detail()))
         // Attempts without a connection also count as refused.
         .orElseGet(() -> ProbeResult.passed(NAME, place, took, seen));
   }

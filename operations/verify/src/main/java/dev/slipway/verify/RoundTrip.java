@@ -82,23 +82,21 @@ final class RoundTrip {
                 new ProducerRecord<>(partition.topic(), partition.partition(), "probe", token)));
       }
       Map<Integer, Exception> refused = new TreeMap<>();
-      sent.forEach(
-          (broker, future) -> {
-            try {
-              RecordMetadata metadata = deadline.await(future);
-              written.put(partition(broker), metadata.offset());
-            } catch (ExecutionException | TimeoutException e) {
-              refused.put(broker, e);
-            }
-          });
+      sent.forEach((broker, future) -> {
+        try {
+          RecordMetadata metadata = deadline.await(future);
+          written.put(partition(broker), metadata.offset());
+        } catch (ExecutionException | TimeoutException e) {
+          refused.put(broker, e);
+        }
+      });
       Map<Integer, Boolean> answers = refused.isEmpty() ? Map.of() : clients.answers(brokers);
-      refused.forEach(
-          (broker, failure) ->
-              fail(
-                  broker,
-                  begin,
-                  "not written: " + KafkaErrors.seen(failure),
-                  cause(broker, failure, answers)));
+      refused.forEach((broker, failure) ->
+          fail(
+              broker,
+              begin,
+              "not written: " + KafkaErrors.seen(failure),
+              cause(broker, failure, answers)));
     } finally {
       // Records without an acknowledgement are already reported.
       producer.close(Duration.ZERO);
@@ -142,13 +140,12 @@ final class RoundTrip {
       }
       awaited
           .keySet()
-          .forEach(
-              part ->
-                  fail(
-                      leader(part.partition()),
-                      begin,
-                      "written, but not read back in time",
-                      "the broker has acknowledged the record, so the read was too slow: a node or this machine is overloaded, or a node has stopped responding"));
+          .forEach(part ->
+              fail(
+                  leader(part.partition()),
+                  begin,
+                  "written, but not read back in time",
+                  "the broker has acknowledged the record, so the read was too slow: a node or this machine is overloaded, or a node has stopped responding"));
     } catch (InterruptException e) {
       // This is Kafka's exception, which has restored the thread's interrupted status.
       written

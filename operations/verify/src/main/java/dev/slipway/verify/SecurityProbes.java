@@ -105,15 +105,14 @@ final class SecurityProbes {
                   "no certificate",
                   ZooKeeperSession.isRefused(reached(access.server(server.id())), timeout)));
     }
-    all.forEach(
-        (subject, attempts) ->
-            tasks.begin(
-                NAME,
-                subject,
-                () ->
-                    List.of(
-                        deadline.check(
-                            () -> result(subject, attempts, deadline), ProbeResult::passed))));
+    all.forEach((subject, attempts) ->
+        tasks.begin(
+            NAME,
+            subject,
+            () ->
+                List.of(
+                    deadline.check(
+                        () -> result(subject, attempts, deadline), ProbeResult::passed))));
   }
 
   private static Endpoint reached(Optional<Endpoint> address) throws IOException {
@@ -262,11 +261,10 @@ final class SecurityProbes {
             SecurityPlan.PROBE,
             Duration.ofHours(1));
     return Stream.of("{\"alg\":\"none\"}", claims, "none")
-        .map(
-            part ->
-                Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(part.getBytes(StandardCharsets.UTF_8)))
+        .map(part ->
+            Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(part.getBytes(StandardCharsets.UTF_8)))
         .collect(Collectors.joining("."));
   }
 }

@@ -113,21 +113,18 @@ class ExistingQuorumProbeTest {
   private static ServerSocket serverResponding(String... responses) throws IOException {
     ServerSocket server = socket();
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                for (int next = 0; ; next = Math.min(next + 1, responses.length - 1)) {
-                  try (Socket client = server.accept()) {
-                    client.getInputStream().readNBytes(4);
-                    client
-                        .getOutputStream()
-                        .write(responses[next].getBytes(StandardCharsets.UTF_8));
-                  }
-                }
-              } catch (IOException closed) {
-                // The test has closed the socket.
+        new Thread(() -> {
+          try {
+            for (int next = 0; ; next = Math.min(next + 1, responses.length - 1)) {
+              try (Socket client = server.accept()) {
+                client.getInputStream().readNBytes(4);
+                client.getOutputStream().write(responses[next].getBytes(StandardCharsets.UTF_8));
               }
-            });
+            }
+          } catch (IOException closed) {
+            // The test has closed the socket.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return server;

@@ -30,10 +30,9 @@ class NetworkPolicyProbeTest {
     @Override
     public List<Plaintext> forbiddenPorts(Duration limit) {
       return results.stream()
-          .map(
-              met ->
-                  new Plaintext(
-                      "brokers", new PortPlan("internal", 9093, ""), "node-" + met, met, "why"))
+          .map(met ->
+              new Plaintext(
+                  "brokers", new PortPlan("internal", 9093, ""), "node-" + met, met, "why"))
           .toList();
     }
   }

@@ -54,22 +54,20 @@ class PlaintextProbeTest {
 
     assertThat(results)
         .singleElement()
-        .satisfies(
-            result -> {
-              assertThat(result.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-              assertThat(result.cause()).isEqualTo("a-1: why not");
-            });
+        .satisfies(result -> {
+          assertThat(result.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+          assertThat(result.cause()).isEqualTo("a-1: why not");
+        });
   }
 
   @Test
   void reportsMissingAttemptsOnce() {
     assertThat(results(attempt("a-0", CLIENT, Met.UNKNOWN), attempt("a-0", PEER, Met.UNKNOWN)))
         .singleElement()
-        .satisfies(
-            result -> {
-              assertThat(result.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-              assertThat(result.cause()).isEqualTo("why not");
-            });
+        .satisfies(result -> {
+          assertThat(result.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+          assertThat(result.cause()).isEqualTo("why not");
+        });
     assertThat(results())
         .singleElement()
         .extracting(ProbeResult::outcome)

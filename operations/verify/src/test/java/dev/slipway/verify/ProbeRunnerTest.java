@@ -50,14 +50,13 @@ class ProbeRunnerTest {
 
       assertThat(tasks.results())
           .singleElement()
-          .satisfies(
-              result -> {
-                assertThat(result.passed()).isFalse();
-                assertThat(result.probe()).isEqualTo("controller");
-                assertThat(result.subject()).isEqualTo("kafka");
-                assertThat(result.seen()).contains("no such door");
-                assertThat(result.cause()).isNotBlank();
-              });
+          .satisfies(result -> {
+            assertThat(result.passed()).isFalse();
+            assertThat(result.probe()).isEqualTo("controller");
+            assertThat(result.subject()).isEqualTo("kafka");
+            assertThat(result.seen()).contains("no such door");
+            assertThat(result.cause()).isNotBlank();
+          });
     }
   }
 

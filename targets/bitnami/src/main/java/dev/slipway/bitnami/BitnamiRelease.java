@@ -154,39 +154,36 @@ public final class BitnamiRelease {
    */
   @CheckReturnValue
   public ReleaseDescription inspect() {
-    return translateFailures(
-        () -> {
-          Optional<TakeoverState> state = state();
-          if (state.isPresent()) {
-            return new ReleaseDescription(
-                state.get().foreign().spec(),
-                List.of(),
-                List.of(
-                    new Omission(
-                        Omission.Impact.OTHER,
-                        "a takeover has begun, and is in the phase " + state.get().phase())));
-          }
-          ReleaseFindings findings = new ReleaseFindings();
-          ForeignCluster foreign = new Inspector(options.client(), release, findings).read();
-          if (findings.obstacles().isEmpty()) {
-            List<Problem> problems = Planner.problems(foreign.spec(), foreign.facts());
-            // A takeover keeps such a listener, but only the user can say that it is meant.
-            problems.stream()
-                .filter(problem -> problem.code() == ProblemCode.OPEN_LOAD_BALANCER)
-                .forEach(problem -> findings.omit(Omissions.of(problem)));
-            problems.stream()
-                .filter(problem -> problem.severity() == Severity.ERROR)
-                .forEach(
-                    problem ->
-                        findings.refuse(
-                            "[" + problem.code().id() + "] " + problem.place(),
-                            problem.value(),
-                            problem.expectation(),
-                            problem.fix()
-                                + "; make this change in the release or in the specification"));
-          }
-          return new ReleaseDescription(foreign.spec(), findings.obstacles(), findings.omissions());
-        });
+    return translateFailures(() -> {
+      Optional<TakeoverState> state = state();
+      if (state.isPresent()) {
+        return new ReleaseDescription(
+            state.get().foreign().spec(),
+            List.of(),
+            List.of(
+                new Omission(
+                    Omission.Impact.OTHER,
+                    "a takeover has begun, and is in the phase " + state.get().phase())));
+      }
+      ReleaseFindings findings = new ReleaseFindings();
+      ForeignCluster foreign = new Inspector(options.client(), release, findings).read();
+      if (findings.obstacles().isEmpty()) {
+        List<Problem> problems = Planner.problems(foreign.spec(), foreign.facts());
+        // A takeover keeps such a listener, but only the user can say that it is meant.
+        problems.stream()
+            .filter(problem -> problem.code() == ProblemCode.OPEN_LOAD_BALANCER)
+            .forEach(problem -> findings.omit(Omissions.of(problem)));
+        problems.stream()
+            .filter(problem -> problem.severity() == Severity.ERROR)
+            .forEach(problem ->
+                findings.refuse(
+                    "[" + problem.code().id() + "] " + problem.place(),
+                    problem.value(),
+                    problem.expectation(),
+                    problem.fix() + "; make this change in the release or in the specification"));
+      }
+      return new ReleaseDescription(foreign.spec(), findings.obstacles(), findings.omissions());
+    });
   }
 
   /**
@@ -223,17 +220,16 @@ public final class BitnamiRelease {
    *     a pod doesn't become ready
    */
   public KubernetesDeployment takeOver(ClusterSpec spec) {
-    return translateFailures(
-        () -> {
-          state()
-              .filter(state -> state.phase() == TakeoverState.Phase.ROLLING_BACK)
-              .ifPresent(state -> Takeover.of(options, state).rollBack());
-          prepareTakeover(spec).run(spec);
-          return KubernetesTarget.of(options.client())
-              .readyWithin(options.limit().atPresentLoad())
-              .progress(options.progress())
-              .attach(spec.name(), release.namespace());
-        });
+    return translateFailures(() -> {
+      state()
+          .filter(state -> state.phase() == TakeoverState.Phase.ROLLING_BACK)
+          .ifPresent(state -> Takeover.of(options, state).rollBack());
+      prepareTakeover(spec).run(spec);
+      return KubernetesTarget.of(options.client())
+          .readyWithin(options.limit().atPresentLoad())
+          .progress(options.progress())
+          .attach(spec.name(), release.namespace());
+    });
   }
 
   /**
@@ -243,14 +239,13 @@ public final class BitnamiRelease {
    * @throws ApplyException if {@link #finish()} was called
    */
   public void rollBack() {
-    translateFailures(
-        () -> {
-          Optional<TakeoverState> state = state();
-          state.ifPresentOrElse(
-              begun -> Takeover.of(options, begun).rollBack(),
-              () -> Inspector.kafkaOf(options.client(), release));
-          return state;
-        });
+    translateFailures(() -> {
+      Optional<TakeoverState> state = state();
+      state.ifPresentOrElse(
+          begun -> Takeover.of(options, begun).rollBack(),
+          () -> Inspector.kafkaOf(options.client(), release));
+      return state;
+    });
   }
 
   /**
@@ -264,16 +259,15 @@ public final class BitnamiRelease {
    */
   @CheckReturnValue
   public List<String> finish() {
-    return translateFailures(
-        () -> {
-          Optional<TakeoverState> present = state();
-          TakeoverChecks.requireReplaced(release.toString(), present.map(TakeoverState::phase));
-          TakeoverState state = present.orElseThrow();
-          List<HelmRelease> releases =
-              HelmRelease.of(options.client(), state.foreign().all(StatefulSet.class));
-          return Takeover.of(options, state)
-              .finish(writer -> new Detachment(writer, state, releases).run());
-        });
+    return translateFailures(() -> {
+      Optional<TakeoverState> present = state();
+      TakeoverChecks.requireReplaced(release.toString(), present.map(TakeoverState::phase));
+      TakeoverState state = present.orElseThrow();
+      List<HelmRelease> releases =
+          HelmRelease.of(options.client(), state.foreign().all(StatefulSet.class));
+      return Takeover.of(options, state)
+          .finish(writer -> new Detachment(writer, state, releases).run());
+    });
   }
 
   private Optional<TakeoverState> state() {

@@ -52,12 +52,11 @@ record ChartListeners(
   static Map<String, Endpoint> addresses(String setting) {
     Map<String, Endpoint> addresses = new LinkedHashMap<>();
     entries(setting, "://")
-        .forEach(
-            (name, address) -> {
-              if (address.matches(".*:\\d{1,5}")) {
-                addresses.put(name, Endpoint.parse(address));
-              }
-            });
+        .forEach((name, address) -> {
+          if (address.matches(".*:\\d{1,5}")) {
+            addresses.put(name, Endpoint.parse(address));
+          }
+        });
     return addresses;
   }
 
@@ -133,16 +132,15 @@ record ChartListeners(
           CONTROLLER,
           ReleaseFindings.COPY);
     }
-    protocols.forEach(
-        (name, protocol) -> {
-          if ((ports.containsKey(name) || (usesKraft && name.equals(CONTROLLER)))
-              && !Set.of("PLAINTEXT", SASL).contains(protocol)) {
-            findings.refuse(
-                brokers.place() + ", listener " + name,
-                protocol,
-                "PLAINTEXT or " + SASL,
-                "upgrade the release without TLS, and add secured(...) after finish(); or copy the records into a secured cluster instead");
-          }
-        });
+    protocols.forEach((name, protocol) -> {
+      if ((ports.containsKey(name) || (usesKraft && name.equals(CONTROLLER)))
+          && !Set.of("PLAINTEXT", SASL).contains(protocol)) {
+        findings.refuse(
+            brokers.place() + ", listener " + name,
+            protocol,
+            "PLAINTEXT or " + SASL,
+            "upgrade the release without TLS, and add secured(...) after finish(); or copy the records into a secured cluster instead");
+      }
+    });
   }
 }

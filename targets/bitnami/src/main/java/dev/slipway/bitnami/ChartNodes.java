@@ -225,10 +225,9 @@ record ChartNodes(
     int slash = path.lastIndexOf('/');
     return container.getVolumeMounts().stream()
         .filter(mount -> slash > 0 && mount.getMountPath().equals(path.substring(0, slash)))
-        .flatMap(
-            mount ->
-                template().getVolumes().stream()
-                    .filter(volume -> volume.getName().equals(mount.getName())))
+        .flatMap(mount ->
+            template().getVolumes().stream()
+                .filter(volume -> volume.getName().equals(mount.getName())))
         .flatMap(volume -> secrets(volume).stream().limit(1))
         .map(secret -> new SecretKey(secret, path.substring(slash + 1)));
   }

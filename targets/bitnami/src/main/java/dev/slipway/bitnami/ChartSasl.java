@@ -49,9 +49,8 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
         .flatMap(name -> reader.mechanism("sasl.enabled.mechanisms", name).stream())
         .distinct()
         .forEach(sasl::mechanism);
-    ofClients.forEach(
-        name ->
-            sasl.listener(name.equals(listeners.client()) ? "client" : ChartListeners.name(name)));
+    ofClients.forEach(name ->
+        sasl.listener(name.equals(listeners.client()) ? "client" : ChartListeners.name(name)));
     reader.clients(!ofClients.isEmpty()).forEach(sasl::user);
     if (listeners.hasSasl(listeners.internal())) {
       String key = "sasl.mechanism.inter.broker.protocol";
@@ -191,10 +190,9 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
               .filter(name -> !name.isBlank())
               .toList();
       return key("KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS", areNeeded).stream()
-          .flatMap(
-              key ->
-                  IntStream.range(0, names.size())
-                      .mapToObj(index -> SaslUser.of(names.get(index), key, index)))
+          .flatMap(key ->
+              IntStream.range(0, names.size())
+                  .mapToObj(index -> SaslUser.of(names.get(index), key, index)))
           .toList();
     }
 

@@ -216,12 +216,10 @@ record ChartZooKeeper(ChartNodes servers, ReleaseFindings findings) {
             ZooKeeperClient.open(server.endpoint(), new ListenerSecurity.Plaintext(), "")) {
       List<String> others =
           client.children("/").stream()
-              .filter(
-                  znode ->
-                      chroot.isEmpty()
-                          ? !OF_KAFKA.matcher(znode).matches()
-                          : !znode.equals("zookeeper")
-                              && !(chroot + "/").startsWith("/" + znode + "/"))
+              .filter(znode ->
+                  chroot.isEmpty()
+                      ? !OF_KAFKA.matcher(znode).matches()
+                      : !znode.equals("zookeeper") && !(chroot + "/").startsWith("/" + znode + "/"))
               .sorted()
               .toList();
       if (!others.isEmpty()) {

@@ -34,14 +34,13 @@ record Detachment(KubernetesWriter writer, TakeoverState state, List<HelmRelease
     List<StatefulSet> sets = state.foreign().all(StatefulSet.class);
     Stream.concat(state.foreign().objects().stream(), state.foreign().others().stream())
         .flatMap(object -> Stream.ofNullable(writer.client().resource(object).get()))
-        .forEach(
-            live -> {
-              if (isObsolete(live, sets)) {
-                writer.delete(live);
-              } else {
-                keep(live);
-              }
-            });
+        .forEach(live -> {
+          if (isObsolete(live, sets)) {
+            writer.delete(live);
+          } else {
+            keep(live);
+          }
+        });
     List<String> remaining = new ArrayList<>();
     for (HelmRelease release : releases) {
       Set<String> charts = new HashSet<>();
@@ -101,10 +100,9 @@ record Detachment(KubernetesWriter writer, TakeoverState state, List<HelmRelease
       metadata.put(
           "managedFields",
           live.getMetadata().getManagedFields().stream()
-              .filter(
-                  entry ->
-                      entry.getManager().equals(Ownership.FIELD_MANAGER)
-                          || entry.getSubresource() != null)
+              .filter(entry ->
+                  entry.getManager().equals(Ownership.FIELD_MANAGER)
+                      || entry.getSubresource() != null)
               .toList());
     }
     Map<String, Object> patch = new HashMap<>(Map.of("metadata", metadata));
@@ -123,16 +121,15 @@ record Detachment(KubernetesWriter writer, TakeoverState state, List<HelmRelease
     NamespacesSpec namespaces = state.foreign().spec().namespaces();
     Stream.of(namespaces.kafka(), namespaces.zookeeper())
         .distinct()
-        .forEach(
-            namespace ->
-                own.addNewFrom()
-                    .withNewNamespaceSelector()
-                    .addToMatchLabels("kubernetes.io/metadata.name", namespace)
-                    .endNamespaceSelector()
-                    .withNewPodSelector()
-                    .withMatchLabels(Ownership.selector(state.cluster()))
-                    .endPodSelector()
-                    .endFrom());
+        .forEach(namespace ->
+            own.addNewFrom()
+                .withNewNamespaceSelector()
+                .addToMatchLabels("kubernetes.io/metadata.name", namespace)
+                .endNamespaceSelector()
+                .withNewPodSelector()
+                .withMatchLabels(Ownership.selector(state.cluster()))
+                .endPodSelector()
+                .endFrom());
     return Stream.concat(policy.getSpec().getIngress().stream(), Stream.of(own.build()))
         .distinct()
         .toList();

@@ -38,17 +38,14 @@ record ExternalAccess(
     String name = ChartListeners.name(kafkaName);
     List<Service> own =
         brokers.names().stream()
-            .flatMap(
-                pod ->
-                    services.stream()
-                        .filter(
-                            service -> service.getMetadata().getName().equals(pod + "-" + name)))
+            .flatMap(pod ->
+                services.stream()
+                    .filter(service -> service.getMetadata().getName().equals(pod + "-" + name)))
             .toList();
     if (own.stream()
-        .anyMatch(
-            service ->
-                "NodePort".equals(service.getSpec().getType())
-                    && "Local".equals(service.getSpec().getExternalTrafficPolicy()))) {
+        .anyMatch(service ->
+            "NodePort".equals(service.getSpec().getType())
+                && "Local".equals(service.getSpec().getExternalTrafficPolicy()))) {
       findings.refuse(
           "Services of the listener " + kafkaName,
           "externalTrafficPolicy Local",
@@ -97,12 +94,11 @@ record ExternalAccess(
 
   private Optional<ExposureSpec> loadBalancers(List<Service> own) {
     if (!(haveStep(0) || haveStep(1))
-        || !all(
-            index ->
-                own.get(index).getSpec().getPorts().get(0).getPort() == advertised.get(index).port()
-                    && FactsReader.loadBalancerAddresses(own.get(index))
-                            .indexOf(advertised.get(index).host())
-                        == 0)) {
+        || !all(index ->
+            own.get(index).getSpec().getPorts().get(0).getPort() == advertised.get(index).port()
+                && FactsReader.loadBalancerAddresses(own.get(index))
+                        .indexOf(advertised.get(index).host())
+                    == 0)) {
       return Optional.empty();
     }
     ServiceSpec first = own.get(0).getSpec();

@@ -35,12 +35,11 @@ record GitOps(String owner, String suspension, String removal) {
   static List<GitOps> of(List<StatefulSet> sets) {
     return sets.stream()
         .map(StatefulSet::getMetadata)
-        .flatMap(
-            set ->
-                Stream.of(
-                    argo(set),
-                    flux(set, "helm", "HelmRelease"),
-                    flux(set, "kustomize", "Kustomization")))
+        .flatMap(set ->
+            Stream.of(
+                argo(set),
+                flux(set, "helm", "HelmRelease"),
+                flux(set, "kustomize", "Kustomization")))
         .flatMap(Optional::stream)
         .distinct()
         .toList();

@@ -161,10 +161,9 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
                 + HIDDEN
                 + ". Until then, helm uninstall and helm rollback would delete or change the cluster");
       }
-      revisions.forEach(
-          secret ->
-              ObjectEdits.merge(
-                  writer, secret, Map.of("metadata", Map.of("labels", Map.of(OWNER, HIDDEN)))));
+      revisions.forEach(secret ->
+          ObjectEdits.merge(
+              writer, secret, Map.of("metadata", Map.of("labels", Map.of(OWNER, HIDDEN)))));
       return Optional.empty();
     }
     String upgrade = "helm upgrade " + name + " --namespace " + namespace;

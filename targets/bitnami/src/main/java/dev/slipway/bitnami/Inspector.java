@@ -140,14 +140,13 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
           "plaintext",
           "upgrade the release without SASL and TLS for ZooKeeper, and add secured(...) after finish()");
     }
-    all.forEach(
-        nodes ->
-            findings.omit(
-                Impact.OTHER,
-                nodes.name()
-                    + ": an official image replaces "
-                    + nodes.container().getImage()
-                    + "; use image(...) for another registry, and keep the old image available for rollBack()"));
+    all.forEach(nodes ->
+        findings.omit(
+            Impact.OTHER,
+            nodes.name()
+                + ": an official image replaces "
+                + nodes.container().getImage()
+                + "; use image(...) for another registry, and keep the old image available for rollBack()"));
     Predicate<String> ofZooKeeper =
         place -> servers.isPresent() && place.startsWith(servers.get().place() + ",");
     for (HelmRelease helm : releases) {
@@ -178,14 +177,13 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
    */
   private List<HasMetadata> others(ReleaseObjects objects, Optional<StatefulSet> remaining) {
     List<HasMetadata> others = new ArrayList<>(objects.others());
-    remaining.ifPresent(
-        set -> {
-          ReleaseObjects ofServers = ReleaseObjects.read(client, List.of(set));
-          Stream.concat(Stream.of(set), ofServers.changeable().stream())
-              .map(ReleaseObjects::nameOf)
-              .forEach(others::add);
-          others.addAll(ofServers.others());
-        });
+    remaining.ifPresent(set -> {
+      ReleaseObjects ofServers = ReleaseObjects.read(client, List.of(set));
+      Stream.concat(Stream.of(set), ofServers.changeable().stream())
+          .map(ReleaseObjects::nameOf)
+          .forEach(others::add);
+      others.addAll(ofServers.others());
+    });
     return others;
   }
 

@@ -66,13 +66,11 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
             && set.getMetadata().getGeneration().equals(set.getStatus().getObservedGeneration());
     List<String> outdated =
         nodes.pods().values().stream()
-            .filter(
-                pod ->
-                    !isObserved
-                        || !nodes.names().contains(pod.getMetadata().getName())
-                        || !Objects.equals(
-                            revision,
-                            pod.getMetadata().getLabels().get("controller-revision-hash")))
+            .filter(pod ->
+                !isObserved
+                    || !nodes.names().contains(pod.getMetadata().getName())
+                    || !Objects.equals(
+                        revision, pod.getMetadata().getLabels().get("controller-revision-hash")))
             .map(pod -> pod.getMetadata().getName())
             .toList();
     if (!outdated.isEmpty()) {
@@ -85,13 +83,12 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
     for (String name : nodes.names()) {
       Pod pod = nodes.pods().get(name);
       (pod == null ? Optional.of("it is missing") : PodHealth.of(pod).map(PodHealth::reason))
-          .ifPresent(
-              reason ->
-                  refuse(
-                      "pod " + name,
-                      reason,
-                      "The pod is not ready ({value}).",
-                      "repair the pod, or wait until it is ready"));
+          .ifPresent(reason ->
+              refuse(
+                  "pod " + name,
+                  reason,
+                  "The pod is not ready ({value}).",
+                  "repair the pod, or wait until it is ready"));
     }
     if (set.getSpec().getOrdinals() != null
         && !Integer.valueOf(0).equals(set.getSpec().getOrdinals().getStart())) {
@@ -157,17 +154,16 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
         Stream.concat(Stream.of(nodes.template()), nodes.pods().values().stream().map(Pod::getSpec))
             .toList();
     Set<String> others = new TreeSet<>();
-    pods.forEach(
-        pod -> {
-          pod.getContainers().stream()
-              .map(Container::getName)
-              .filter(name -> !name.equals(nodes.container().getName()))
-              .forEach(others::add);
-          pod.getInitContainers().stream()
-              .map(Container::getName)
-              .filter(name -> !INIT_CONTAINERS.contains(name))
-              .forEach(others::add);
-        });
+    pods.forEach(pod -> {
+      pod.getContainers().stream()
+          .map(Container::getName)
+          .filter(name -> !name.equals(nodes.container().getName()))
+          .forEach(others::add);
+      pod.getInitContainers().stream()
+          .map(Container::getName)
+          .filter(name -> !INIT_CONTAINERS.contains(name))
+          .forEach(others::add);
+    });
     if (others.remove(NodeOptions.EXPORTER)) {
       findings.omit(
           Impact.OTHER,

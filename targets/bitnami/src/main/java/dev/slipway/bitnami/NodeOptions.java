@@ -162,17 +162,16 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
     }
     nodes
         .settingsInVariables()
-        .forEach(
-            (key, value) -> {
-              if (!value.equals(nodes.setting(key))) {
-                findings.omit(
-                    Impact.OTHER,
-                    nodes.name()
-                        + ": the variable for the setting "
-                        + key
-                        + " has no effect, since the chart mounts a file with the settings");
-              }
-            });
+        .forEach((key, value) -> {
+          if (!value.equals(nodes.setting(key))) {
+            findings.omit(
+                Impact.OTHER,
+                nodes.name()
+                    + ": the variable for the setting "
+                    + key
+                    + " has no effect, since the chart mounts a file with the settings");
+          }
+        });
   }
 
   /** Returns the part of the layout that all kinds of nodes have. */
@@ -381,11 +380,10 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
   static Map<String, String> ofUser(Map<String, String> metadata) {
     Map<String, String> own = new TreeMap<>(metadata);
     own.keySet()
-        .removeIf(
-            key ->
-                key.matches(
-                        "(app\\.kubernetes\\.io|(meta\\.)?helm\\.sh|checksum|kubectl\\.kubernetes\\.io)/.*")
-                    || GitOps.isKey(key));
+        .removeIf(key ->
+            key.matches(
+                    "(app\\.kubernetes\\.io|(meta\\.)?helm\\.sh|checksum|kubectl\\.kubernetes\\.io)/.*")
+                || GitOps.isKey(key));
     return own;
   }
 }

@@ -144,12 +144,11 @@ record ReleaseKafka(
                       ids.values().stream().map(ReleaseKafka::broker).toList(),
                       new DescribeConfigsOptions().includeSynonyms(true))
                   .all());
-      ids.forEach(
-          (pod, id) ->
-              settings.put(
-                  pod,
-                  BrokerSettings.of(
-                      Objects.requireNonNull(configs.get(broker(id))), brokers.settings())));
+      ids.forEach((pod, id) ->
+          settings.put(
+              pod,
+              BrokerSettings.of(
+                  Objects.requireNonNull(configs.get(broker(id))), brokers.settings())));
       List<QuorumInfo.ReplicaState> voters =
           usesKraft
               ? kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo()).voters()
@@ -220,16 +219,15 @@ record ReleaseKafka(
     List<String> behind = new ArrayList<>();
     reader
         .partitions()
-        .forEach(
-            (key, partition) -> {
-              if (partition.isr().size() < partition.replicas().size()
-                  || TopicReader.leader(partition) < 0) {
-                behind.add(key.toString());
-              }
-              if (PartitionReplicas.OF_KAFKA.containsKey(key.topic())) {
-                internal.merge(key.topic(), partition.replicas().size(), Math::min);
-              }
-            });
+        .forEach((key, partition) -> {
+          if (partition.isr().size() < partition.replicas().size()
+              || TopicReader.leader(partition) < 0) {
+            behind.add(key.toString());
+          }
+          if (PartitionReplicas.OF_KAFKA.containsKey(key.topic())) {
+            internal.merge(key.topic(), partition.replicas().size(), Math::min);
+          }
+        });
     if (!behind.isEmpty()) {
       findings.refuse(
           "partitions that aren't in sync",

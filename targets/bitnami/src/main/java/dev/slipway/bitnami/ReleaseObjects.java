@@ -42,24 +42,22 @@ record ReleaseObjects(List<HasMetadata> changeable, List<HasMetadata> others) {
     for (StatefulSet set : sets) {
       Map<String, String> labels = new HashMap<>(set.getMetadata().getLabels());
       labels.keySet().retainAll(Set.of(Labels.NAME, Labels.INSTANCE));
-      kinds.forEach(
-          kind ->
-              PagedList.of(
-                      client
-                          .resources(kind)
-                          .inNamespace(set.getMetadata().getNamespace())
-                          .withLabels(labels)
-                          .withoutLabel(Labels.CLUSTER))
-                  .forEach(object -> found.put(Ownership.named(object), object)));
+      kinds.forEach(kind ->
+          PagedList.of(
+                  client
+                      .resources(kind)
+                      .inNamespace(set.getMetadata().getNamespace())
+                      .withLabels(labels)
+                      .withoutLabel(Labels.CLUSTER))
+              .forEach(object -> found.put(Ownership.named(object), object)));
     }
     Map<Boolean, List<HasMetadata>> byUse =
         found.values().stream()
             .collect(
-                Collectors.partitioningBy(
-                    object ->
-                        object instanceof Secret
-                            || object instanceof ConfigMap
-                            || object instanceof NetworkPolicy));
+                Collectors.partitioningBy(object ->
+                    object instanceof Secret
+                        || object instanceof ConfigMap
+                        || object instanceof NetworkPolicy));
     return new ReleaseObjects(
         byUse.getOrDefault(false, List.of()),
         byUse.getOrDefault(true, List.of()).stream().map(ReleaseObjects::nameOf).toList());

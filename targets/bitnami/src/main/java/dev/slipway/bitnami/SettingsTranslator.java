@@ -91,24 +91,23 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
     OTHER_DEFAULTS.stream()
         .filter(key -> catalog.knows(key) && !first.value(key).isEmpty())
         .forEach(key -> settings.putIfAbsent(key, first.value(key)));
-    PartitionReplicas.OF_KAFKA.forEach(
-        (topic, key) -> {
-          // With a higher value, a deployment would add replicas, or refuse it.
-          lower(
-              settings,
-              key,
-              internalReplicas.getOrDefault(topic, brokers.size()),
-              internalReplicas.containsKey(topic)
-                  ? "the replicas of " + topic
-                  : "the number of brokers");
-          if (!internalReplicas.containsKey(topic) && settings.containsKey(key)) {
-            lower(
-                settings,
-                key.replace("replication.factor", "min.isr"),
-                Math.max(1, Integer.parseInt(settings.get(key)) - 1),
-                "one less than the replicas that " + topic + " will have");
-          }
-        });
+    PartitionReplicas.OF_KAFKA.forEach((topic, key) -> {
+      // With a higher value, a deployment would add replicas, or refuse it.
+      lower(
+          settings,
+          key,
+          internalReplicas.getOrDefault(topic, brokers.size()),
+          internalReplicas.containsKey(topic)
+              ? "the replicas of " + topic
+              : "the number of brokers");
+      if (!internalReplicas.containsKey(topic) && settings.containsKey(key)) {
+        lower(
+            settings,
+            key.replace("replication.factor", "min.isr"),
+            Math.max(1, Integer.parseInt(settings.get(key)) - 1),
+            "one less than the replicas that " + topic + " will have");
+      }
+    });
     return settings;
   }
 
@@ -135,19 +134,18 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
           "The brokers have an authorizer, but the controllers have none.",
           "set the same authorizer for brokers and controllers, and upgrade the release");
     }
-    ofBrokers.forEach(
-        (key, value) -> {
-          if (OF_CONTROLLERS.matcher(key).matches() && !settings.containsKey(key)) {
-            defaultOf(key)
-                .ifPresentOrElse(
-                    byDefault -> settings.put(key, byDefault),
-                    () ->
-                        findings.omit(
-                            SettingImpacts.of(key),
-                            "the controllers will have the brokers' setting %s=%s, which they lack now"
-                                .formatted(key, value)));
-          }
-        });
+    ofBrokers.forEach((key, value) -> {
+      if (OF_CONTROLLERS.matcher(key).matches() && !settings.containsKey(key)) {
+        defaultOf(key)
+            .ifPresentOrElse(
+                byDefault -> settings.put(key, byDefault),
+                () ->
+                    findings.omit(
+                        SettingImpacts.of(key),
+                        "the controllers will have the brokers' setting %s=%s, which they lack now"
+                            .formatted(key, value)));
+      }
+    });
     for (String key : List.copyOf(settings.keySet())) {
       settings.remove(key, ofBrokers.getOrDefault(key, OF_NEW_TOPICS.contains(key) ? "1" : ""));
     }
@@ -164,61 +162,59 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
   private Map<String, String> select(String place, Map<String, String> configured) {
     Map<String, String> settings = new TreeMap<>();
     boolean hasAuthorizer = !configured.getOrDefault(AUTHORIZER, "").isBlank();
-    configured.forEach(
-        (key, value) -> {
-          String at = place + " " + key;
-          if (DERIVED.matcher(key).matches() || (OF_AUTHORIZER.contains(key) && !hasAuthorizer)) {
-            return;
-          }
-          if (key.equals("metadata.log.dir")) {
-            findings.refuse(
-                at,
-                value,
-                "A takeover doesn't support a separate metadata directory ({value}).",
-                ReleaseFindings.COPY);
-          } else if (key.equals("zookeeper.metadata.migration.enable")
-              && Boolean.parseBoolean(value)) {
-            findings.refuse(
-                at,
-                value,
-                "A migration to KRaft is in progress.",
-                "complete the migration or roll it back first");
-          } else if (!usesKraft
-              && Set.of("zookeeper.set.acl", "zookeeper.ssl.client.enable").contains(key)
-              && Boolean.parseBoolean(value)) {
-            findings.refuse(
-                at,
-                value,
-                "A takeover needs ZooKeeper without TLS and authentication.",
-                "upgrade the release without TLS and authentication for ZooKeeper, and add secured(...) after finish()");
-          } else if (catalog.find(key).isEmpty() && Secrets.isMasked(value)) {
-            findings.omit(Impact.OTHER, "the " + at + " is left out, since Kafka doesn't know it");
-          } else if (OF_AUTHORIZER.contains(key) && Secrets.isMasked(value)) {
-            findings.refuse(
-                at,
-                "unknown",
-                "The value is unknown, since Kafka doesn't return it, and the chart's ConfigMap and variables lack it.",
-                "set it by overrideConfiguration or extraConfig, and upgrade the release");
-          } else if (OF_TLS.matcher(key).matches() || isOfOtherQuorum(key)) {
-            findings.omit(Impact.OTHER, "the " + at + " has no effect, and is left out");
-          } else if (Secrets.isMasked(value) || Secrets.isSecret(key)) {
-            findings.refuse(
-                at,
-                "a secret",
-                "A takeover can't copy this setting, since Kafka doesn't return secret values.",
-                "upgrade the release without this setting");
-          } else if (OF_PLUG_INS.matcher(key).matches()
-              && !Stream.of(value.split(",", -1))
-                  .allMatch(name -> name.strip().matches("((org\\.apache\\.)?kafka\\..*)?"))) {
-            findings.refuse(
-                at,
-                value,
-                "The new image lacks the plug-in {value}.",
-                "upgrade the release without this setting; after the takeover, mount the plug-in with pod(...)");
-          } else {
-            settings.put(key, value.strip());
-          }
-        });
+    configured.forEach((key, value) -> {
+      String at = place + " " + key;
+      if (DERIVED.matcher(key).matches() || (OF_AUTHORIZER.contains(key) && !hasAuthorizer)) {
+        return;
+      }
+      if (key.equals("metadata.log.dir")) {
+        findings.refuse(
+            at,
+            value,
+            "A takeover doesn't support a separate metadata directory ({value}).",
+            ReleaseFindings.COPY);
+      } else if (key.equals("zookeeper.metadata.migration.enable") && Boolean.parseBoolean(value)) {
+        findings.refuse(
+            at,
+            value,
+            "A migration to KRaft is in progress.",
+            "complete the migration or roll it back first");
+      } else if (!usesKraft
+          && Set.of("zookeeper.set.acl", "zookeeper.ssl.client.enable").contains(key)
+          && Boolean.parseBoolean(value)) {
+        findings.refuse(
+            at,
+            value,
+            "A takeover needs ZooKeeper without TLS and authentication.",
+            "upgrade the release without TLS and authentication for ZooKeeper, and add secured(...) after finish()");
+      } else if (catalog.find(key).isEmpty() && Secrets.isMasked(value)) {
+        findings.omit(Impact.OTHER, "the " + at + " is left out, since Kafka doesn't know it");
+      } else if (OF_AUTHORIZER.contains(key) && Secrets.isMasked(value)) {
+        findings.refuse(
+            at,
+            "unknown",
+            "The value is unknown, since Kafka doesn't return it, and the chart's ConfigMap and variables lack it.",
+            "set it by overrideConfiguration or extraConfig, and upgrade the release");
+      } else if (OF_TLS.matcher(key).matches() || isOfOtherQuorum(key)) {
+        findings.omit(Impact.OTHER, "the " + at + " has no effect, and is left out");
+      } else if (Secrets.isMasked(value) || Secrets.isSecret(key)) {
+        findings.refuse(
+            at,
+            "a secret",
+            "A takeover can't copy this setting, since Kafka doesn't return secret values.",
+            "upgrade the release without this setting");
+      } else if (OF_PLUG_INS.matcher(key).matches()
+          && !Stream.of(value.split(",", -1))
+              .allMatch(name -> name.strip().matches("((org\\.apache\\.)?kafka\\..*)?"))) {
+        findings.refuse(
+            at,
+            value,
+            "The new image lacks the plug-in {value}.",
+            "upgrade the release without this setting; after the takeover, mount the plug-in with pod(...)");
+      } else {
+        settings.put(key, value.strip());
+      }
+    });
     return settings;
   }
 

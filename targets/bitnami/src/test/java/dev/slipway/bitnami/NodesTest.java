@@ -53,11 +53,10 @@ class NodesTest {
 
   private StorageSpec storageWith(Volume data) {
     return translated(
-            SampleNodes.of(
-                set -> {
-                  set.getSpec().setVolumeClaimTemplates(List.of());
-                  set.getSpec().getTemplate().getSpec().setVolumes(List.of(data));
-                }))
+            SampleNodes.of(set -> {
+              set.getSpec().setVolumeClaimTemplates(List.of());
+              set.getSpec().getTemplate().getSpec().setVolumes(List.of(data));
+            }))
         .storage();
   }
 
@@ -85,25 +84,24 @@ class NodesTest {
   @Test
   void namesAllObstaclesAtOnce() {
     new NodeChecks(
-            SampleNodes.of(
-                set -> {
-                  PodSpec pod = set.getSpec().getTemplate().getSpec();
-                  set.getStatus().setUpdateRevision("b");
-                  set.getSpec()
-                      .setPersistentVolumeClaimRetentionPolicy(
-                          new StatefulSetPersistentVolumeClaimRetentionPolicy("Delete", "Retain"));
-                  pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
-                  pod.getContainers().add(new ContainerBuilder().withName("proxy").build());
-                  pod.getVolumes()
-                      .add(
-                          new VolumeBuilder()
-                              .withName("plugins")
-                              .withNewConfigMap()
-                              .withName("plugins")
-                              .endConfigMap()
-                              .build());
-                  pod.setHostNetwork(true);
-                }),
+            SampleNodes.of(set -> {
+              PodSpec pod = set.getSpec().getTemplate().getSpec();
+              set.getStatus().setUpdateRevision("b");
+              set.getSpec()
+                  .setPersistentVolumeClaimRetentionPolicy(
+                      new StatefulSetPersistentVolumeClaimRetentionPolicy("Delete", "Retain"));
+              pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
+              pod.getContainers().add(new ContainerBuilder().withName("proxy").build());
+              pod.getVolumes()
+                  .add(
+                      new VolumeBuilder()
+                          .withName("plugins")
+                          .withNewConfigMap()
+                          .withName("plugins")
+                          .endConfigMap()
+                          .build());
+              pod.setHostNetwork(true);
+            }),
             findings)
         .run();
 
@@ -155,21 +153,20 @@ class NodesTest {
   void keepsHeapAndVariablesOfTheUser() {
     KafkaSpec kafka =
         translated(
-            SampleNodes.of(
-                set -> {
-                  container(set)
-                      .setResources(
-                          new ResourceRequirementsBuilder()
-                              .addToLimits("memory", new Quantity("4Gi"))
-                              .build());
-                  container(set)
-                      .setEnv(
-                          List.of(
-                              new EnvVar(
-                                  "KAFKA_HEAP_OPTS", "-XX:MaxRAMPercentage=75 -XX:+UseZGC", null),
-                              new EnvVar("BITNAMI_DEBUG", "false", null),
-                              new EnvVar("TZ", "Europe/Oslo", null)));
-                }));
+            SampleNodes.of(set -> {
+              container(set)
+                  .setResources(
+                      new ResourceRequirementsBuilder()
+                          .addToLimits("memory", new Quantity("4Gi"))
+                          .build());
+              container(set)
+                  .setEnv(
+                      List.of(
+                          new EnvVar(
+                              "KAFKA_HEAP_OPTS", "-XX:MaxRAMPercentage=75 -XX:+UseZGC", null),
+                          new EnvVar("BITNAMI_DEBUG", "false", null),
+                          new EnvVar("TZ", "Europe/Oslo", null)));
+            }));
 
     assertThat(kafka.resources().heap()).contains(DataSize.mebibytes(3072));
     assertThat(kafka.pod())
@@ -184,15 +181,14 @@ class NodesTest {
   @Test
   void refusesRootAndVariablesThatNewPodsCannotHave() {
     translated(
-        SampleNodes.of(
-            set -> {
-              container(set).getSecurityContext().setRunAsUser(0L);
-              container(set)
-                  .setEnv(
-                      List.of(
-                          new EnvVar("JMX_PORT", "5555", null),
-                          new EnvVar("KAFKA_OPTS", "-javaagent:/opt/agent.jar", null)));
-            }));
+        SampleNodes.of(set -> {
+          container(set).getSecurityContext().setRunAsUser(0L);
+          container(set)
+              .setEnv(
+                  List.of(
+                      new EnvVar("JMX_PORT", "5555", null),
+                      new EnvVar("KAFKA_OPTS", "-javaagent:/opt/agent.jar", null)));
+        }));
 
     assertThat(SampleNodes.obstacles(findings))
         .containsExactly("runAsUser: 0", "variable: JMX_PORT", "JVM options: a path among them");
@@ -201,29 +197,28 @@ class NodesTest {
   @Test
   void listsExporterAndLogVolumeAsOmissions() {
     ChartNodes nodes =
-        SampleNodes.of(
-            set -> {
-              PodSpec pod = set.getSpec().getTemplate().getSpec();
-              container(set).setEnv(List.of(new EnvVar("JMX_PORT", "5555", null)));
-              pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
-              pod.getVolumes()
-                  .add(
-                      new VolumeBuilder()
-                          .withName("jmx-config")
-                          .withNewConfigMap()
-                          .withName("jmx")
-                          .endConfigMap()
-                          .build());
-              set.getSpec()
-                  .getVolumeClaimTemplates()
-                  .add(
-                      0,
-                      new PersistentVolumeClaimBuilder()
-                          .withNewMetadata()
-                          .withName("logs")
-                          .endMetadata()
-                          .build());
-            });
+        SampleNodes.of(set -> {
+          PodSpec pod = set.getSpec().getTemplate().getSpec();
+          container(set).setEnv(List.of(new EnvVar("JMX_PORT", "5555", null)));
+          pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
+          pod.getVolumes()
+              .add(
+                  new VolumeBuilder()
+                      .withName("jmx-config")
+                      .withNewConfigMap()
+                      .withName("jmx")
+                      .endConfigMap()
+                      .build());
+          set.getSpec()
+              .getVolumeClaimTemplates()
+              .add(
+                  0,
+                  new PersistentVolumeClaimBuilder()
+                      .withNewMetadata()
+                      .withName("logs")
+                      .endMetadata()
+                      .build());
+        });
     new NodeChecks(nodes, findings).run();
 
     assertThat(translated(nodes).storage()).isEqualTo(StorageSpec.persistent("8Gi"));
@@ -247,11 +242,10 @@ class NodesTest {
                 """,
                 PodSpec.class);
     ChartNodes nodes =
-        SampleNodes.of(
-            set -> {
-              set.getSpec().getTemplate().getSpec().setVolumes(given.getVolumes());
-              container(set).setVolumeMounts(given.getContainers().get(0).getVolumeMounts());
-            });
+        SampleNodes.of(set -> {
+          set.getSpec().getTemplate().getSpec().setVolumes(given.getVolumes());
+          container(set).setVolumeMounts(given.getContainers().get(0).getVolumeMounts());
+        });
 
     new NodeChecks(nodes, findings).run();
 
@@ -283,29 +277,28 @@ class NodesTest {
       delimiter = '|',
       textBlock =
           """
-    nodeSelector: {disk: ssd} | disk=ssd
-    tolerations: [{key: a, operator: Exists, tolerationSeconds: 5}] | tolerations[0].tolerationSeconds
-    tolerations: [{operator: Exists}] | a toleration without a key
-    securityContext: {fsGroup: 7, supplementalGroups: [5]} | securityContext.supplementalGroups
-    initContainers: [{name: volume-permissions}] | initContainers
-    shareProcessNamespace: true | shareProcessNamespace
-    affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: a}]}} | affinity is left out
-    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: search}}}]}} | antiAffinity=NONE
-    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: kafka}}}]}} | antiAffinity=REQUIRED
-    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {matchLabels: {app: kafka}}}]}} | affinity is left out
-    topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kafka}}}] | topologyKey=zone
-    topologySpreadConstraints: [{maxSkew: 2, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}] | topologySpreadConstraints is left out
-    """)
+          nodeSelector: {disk: ssd} | disk=ssd
+          tolerations: [{key: a, operator: Exists, tolerationSeconds: 5}] | tolerations[0].tolerationSeconds
+          tolerations: [{operator: Exists}] | a toleration without a key
+          securityContext: {fsGroup: 7, supplementalGroups: [5]} | securityContext.supplementalGroups
+          initContainers: [{name: volume-permissions}] | initContainers
+          shareProcessNamespace: true | shareProcessNamespace
+          affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: a}]}} | affinity is left out
+          affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: search}}}]}} | antiAffinity=NONE
+          affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: kafka}}}]}} | antiAffinity=REQUIRED
+          affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {matchLabels: {app: kafka}}}]}} | affinity is left out
+          topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kafka}}}] | topologyKey=zone
+          topologySpreadConstraints: [{maxSkew: 2, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}] | topologySpreadConstraints is left out
+          """)
   void dropsNoFieldSilently(String field, String result) {
     KafkaSpec kafka =
         translated(
-            SampleNodes.of(
-                set -> {
-                  PodSpec pod = new KubernetesSerialization().unmarshal(field, PodSpec.class);
-                  pod.setContainers(List.of(container(set)));
-                  set.getSpec().getTemplate().setSpec(pod);
-                  set.getSpec().getTemplate().getMetadata().setLabels(Map.of("app", "kafka"));
-                }));
+            SampleNodes.of(set -> {
+              PodSpec pod = new KubernetesSerialization().unmarshal(field, PodSpec.class);
+              pod.setContainers(List.of(container(set)));
+              set.getSpec().getTemplate().setSpec(pod);
+              set.getSpec().getTemplate().getMetadata().setLabels(Map.of("app", "kafka"));
+            }));
 
     assertThat(List.of(kafka.placement(), findings.omissions(), findings.obstacles()).toString())
         .contains(result);
@@ -320,11 +313,10 @@ class NodesTest {
   })
   void trustsReleaseOfRunningBrokers(String tag, String release, String version) {
     ChartNodes nodes =
-        SampleNodes.of(
-            set -> {
-              container(set).setImage("example/kafka:" + tag);
-              set.getMetadata().setLabels(Map.of("app.kubernetes.io/version", "3.9.1"));
-            });
+        SampleNodes.of(set -> {
+          container(set).setImage("example/kafka:" + tag);
+          set.getMetadata().setLabels(Map.of("app.kubernetes.io/version", "3.9.1"));
+        });
 
     assertThat(Versions.running(nodes, Optional.of(release))).contains(version);
   }
@@ -332,24 +324,21 @@ class NodesTest {
   @Test
   void namesArgoAndFlux() {
     StatefulSet argo =
-        SampleNodes.of(
-                set ->
-                    set.getMetadata()
-                        .setAnnotations(
-                            Map.of(
-                                "argocd.argoproj.io/tracking-id",
-                                "store:apps/StatefulSet:shop/kafka")))
+        SampleNodes.of(set ->
+                set.getMetadata()
+                    .setAnnotations(
+                        Map.of(
+                            "argocd.argoproj.io/tracking-id", "store:apps/StatefulSet:shop/kafka")))
             .set();
     StatefulSet flux =
-        SampleNodes.of(
-                set ->
-                    set.getMetadata()
-                        .setLabels(
-                            Map.of(
-                                "helm.toolkit.fluxcd.io/name",
-                                "events",
-                                "helm.toolkit.fluxcd.io/namespace",
-                                "flux-system")))
+        SampleNodes.of(set ->
+                set.getMetadata()
+                    .setLabels(
+                        Map.of(
+                            "helm.toolkit.fluxcd.io/name",
+                            "events",
+                            "helm.toolkit.fluxcd.io/namespace",
+                            "flux-system")))
             .set();
 
     assertThat(GitOps.of(List.of(argo, flux, SampleNodes.of(set -> {}).set())))

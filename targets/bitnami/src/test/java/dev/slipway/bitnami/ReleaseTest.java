@@ -18,11 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ReleaseTest {
   private static ChartNodes nodes(String name, int count) {
-    return SampleNodes.of(
-        set -> {
-          set.getMetadata().setName(name);
-          set.getSpec().setReplicas(count);
-        });
+    return SampleNodes.of(set -> {
+      set.getMetadata().setName(name);
+      set.getSpec().setReplicas(count);
+    });
   }
 
   private static Service service(String pod, String type) {

@@ -93,9 +93,8 @@ final class SampleNodes {
   /** Returns the place and the value of each obstacle. */
   static List<String> obstacles(ReleaseFindings findings) {
     return findings.obstacles().stream()
-        .map(
-            obstacle ->
-                obstacle.place().replace("StatefulSet shop/kafka, ", "") + ": " + obstacle.value())
+        .map(obstacle ->
+            obstacle.place().replace("StatefulSet shop/kafka, ", "") + ": " + obstacle.value())
         .toList();
   }
 }

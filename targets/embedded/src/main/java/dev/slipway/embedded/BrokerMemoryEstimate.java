@@ -81,12 +81,11 @@ final class BrokerMemoryEstimate {
             .find(key)
             .flatMap(Setting::defaultValue)
             .map(Long::parseLong)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "Slipway's catalog of broker settings has no default for "
-                            + key
-                            + ". This is a bug in Slipway."));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "Slipway's catalog of broker settings has no default for "
+                        + key
+                        + ". This is a bug in Slipway."));
     return config.value(key).map(value -> parsed(value, byDefault)).orElse(byDefault);
   }
 

@@ -60,14 +60,13 @@ record DataCompatibility(ClusterSpec previous) {
     Optional<BrokerProtocol> wrote = BrokerProtocol.of(previous.kafka());
     BrokerProtocol.of(next.kafka())
         .filter(reads -> wrote.isPresent() && reads.compareTo(wrote.get()) < 0)
-        .ifPresent(
-            reads ->
-                obstacles.add(
-                    "Kafka: "
-                        + reads
-                        + " (expected: at least "
-                        + wrote.get()
-                        + ", which wrote the data)"));
+        .ifPresent(reads ->
+            obstacles.add(
+                "Kafka: "
+                    + reads
+                    + " (expected: at least "
+                    + wrote.get()
+                    + ", which wrote the data)"));
     return obstacles;
   }
 

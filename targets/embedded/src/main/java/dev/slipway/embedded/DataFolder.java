@@ -171,11 +171,8 @@ final class DataFolder {
   List<Path> controllers(String cluster) throws IOException {
     try (Stream<Path> nodes = Files.list(root)) {
       return nodes
-          .filter(
-              node ->
-                  node.getFileName()
-                      .toString()
-                      .matches(Pattern.quote(cluster) + "-controller-\\d+"))
+          .filter(node ->
+              node.getFileName().toString().matches(Pattern.quote(cluster) + "-controller-\\d+"))
           .sorted()
           .toList();
     }
@@ -373,10 +370,9 @@ final class DataFolder {
     return new ConfigFile(
         file.name(),
         file.settings().stream()
-            .map(
-                setting ->
-                    new PlannedSetting(
-                        setting.key(), value.apply(setting), setting.origin(), setting.reason()))
+            .map(setting ->
+                new PlannedSetting(
+                    setting.key(), value.apply(setting), setting.origin(), setting.reason()))
             .toList());
   }
 

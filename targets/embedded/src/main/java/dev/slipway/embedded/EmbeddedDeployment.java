@@ -102,12 +102,10 @@ public final class EmbeddedDeployment implements Deployment {
     this.failures = failures;
     this.phases = phases;
     this.outOfMemoryListeners = new OutOfMemoryListeners(name, nodes.values());
-    failures.onFailure(
-        failure -> {
-          Optional.ofNullable(nodes.get(failure.nodeId()))
-              .ifPresent(node -> node.markFailed(failure));
-          outOfMemoryListeners.check();
-        });
+    failures.onFailure(failure -> {
+      Optional.ofNullable(nodes.get(failure.nodeId())).ifPresent(node -> node.markFailed(failure));
+      outOfMemoryListeners.check();
+    });
   }
 
   OutOfMemoryListeners outOfMemoryListeners() {

@@ -89,14 +89,13 @@ public final class EmbeddedNode implements ClusterNode {
    */
   @Override
   public void start() {
-    runLocked(
-        () -> {
-          Deadline waiting = limit.start();
-          ChildResponse.await("start of " + name(), pendingStop, waiting);
-          if (state == State.STOPPED) {
-            beginWithin(waiting);
-          }
-        });
+    runLocked(() -> {
+      Deadline waiting = limit.start();
+      ChildResponse.await("start of " + name(), pendingStop, waiting);
+      if (state == State.STOPPED) {
+        beginWithin(waiting);
+      }
+    });
   }
 
   private void beginWithin(Deadline waiting) {
@@ -119,15 +118,14 @@ public final class EmbeddedNode implements ClusterNode {
    */
   @Override
   public void stop() {
-    runLocked(
-        () -> {
-          if (state == State.PAUSED) {
-            host.ensureRunning().resume();
-          }
-          if (state != State.STOPPED) {
-            ChildResponse.await("shutdown of " + name(), end(), limit.start());
-          }
-        });
+    runLocked(() -> {
+      if (state == State.PAUSED) {
+        host.ensureRunning().resume();
+      }
+      if (state != State.STOPPED) {
+        ChildResponse.await("shutdown of " + name(), end(), limit.start());
+      }
+    });
   }
 
   /**
@@ -139,13 +137,12 @@ public final class EmbeddedNode implements ClusterNode {
   @Override
   public void kill() {
     requireOwnProcess("kill");
-    runLocked(
-        () -> {
-          host.leaveOtherClusters();
-          host.kill();
-          killed = true;
-          state = State.STOPPED;
-        });
+    runLocked(() -> {
+      host.leaveOtherClusters();
+      host.kill();
+      killed = true;
+      state = State.STOPPED;
+    });
   }
 
   /**
@@ -159,34 +156,30 @@ public final class EmbeddedNode implements ClusterNode {
   public void pause() {
     NodeProcess.requirePausable(name());
     requireOwnProcess("pause");
-    runLocked(
-        () -> {
-          if (state == State.STOPPED) {
-            throw new IllegalStateException(
-                "Can't pause "
-                    + name()
-                    + ", because the node is stopped.\n  fix: call start() first");
-          }
-          if (host.leaveOtherClusters()) {
-            state = State.STOPPED;
-            beginWithin(limit.start());
-          }
-          host.ensureRunning().pause();
-          state = State.PAUSED;
-        });
+    runLocked(() -> {
+      if (state == State.STOPPED) {
+        throw new IllegalStateException(
+            "Can't pause " + name() + ", because the node is stopped.\n  fix: call start() first");
+      }
+      if (host.leaveOtherClusters()) {
+        state = State.STOPPED;
+        beginWithin(limit.start());
+      }
+      host.ensureRunning().pause();
+      state = State.PAUSED;
+    });
   }
 
   /** Resumes a paused process with SIGCONT. Does nothing if it is not paused. */
   @Override
   public void resume() {
     requireOwnProcess("resume");
-    runLocked(
-        () -> {
-          if (state == State.PAUSED) {
-            host.ensureRunning().resume();
-            state = State.RUNNING;
-          }
-        });
+    runLocked(() -> {
+      if (state == State.PAUSED) {
+        host.ensureRunning().resume();
+        state = State.RUNNING;
+      }
+    });
   }
 
   @Override

@@ -45,11 +45,10 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
         migration,
         metadata,
         EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
-            .with(
-                draft -> {
-                  draft.limit = Timeout.exact(limit.limit());
-                  draft.startsWarm = false;
-                }));
+            .with(draft -> {
+              draft.limit = Timeout.exact(limit.limit());
+              draft.startsWarm = false;
+            }));
   }
 
   static Rehearsal run(
@@ -97,11 +96,10 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
     return ClusterSpec.builder()
         .name("rehearsal")
         .zookeeper(zookeeper -> zookeeper.servers(1))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(migration.deployed().kafka().brokers())
-                    .layout(onlyIds(migration.deployed().kafka())))
+        .kafka(kafka ->
+            kafka
+                .brokers(migration.deployed().kafka().brokers())
+                .layout(onlyIds(migration.deployed().kafka())))
         .migration(
             new MigrationSpec(
                 KraftSpec.builder()

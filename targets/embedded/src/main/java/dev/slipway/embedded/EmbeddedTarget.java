@@ -144,13 +144,12 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @CheckReturnValue
   public EmbeddedTarget serversIn(Path folder) {
-    return with(
-        draft ->
-            draft.servers =
-                Stream.concat(
-                        options.servers().stream(), Stream.of(folder.toAbsolutePath().normalize()))
-                    .distinct()
-                    .toList());
+    return with(draft ->
+        draft.servers =
+            Stream.concat(
+                    options.servers().stream(), Stream.of(folder.toAbsolutePath().normalize()))
+                .distinct()
+                .toList());
   }
 
   /**
@@ -199,12 +198,11 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @CheckReturnValue
   public EmbeddedTarget reachableFromContainers(String host, InetAddress address) {
-    return with(
-        draft ->
-            draft.containers =
-                Optional.of(
-                    new ContainerAccess(
-                        host, Optional.of(Objects.requireNonNull(address, "address")))));
+    return with(draft ->
+        draft.containers =
+            Optional.of(
+                new ContainerAccess(
+                    host, Optional.of(Objects.requireNonNull(address, "address")))));
   }
 
   /**
@@ -458,10 +456,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @CheckReturnValue
   public EmbeddedTarget reused(Duration idleTimeout) {
-    return with(
-        draft ->
-            draft.reuse =
-                Optional.of(TimeLimit.positive("idle timeout of reused(...)", idleTimeout)));
+    return with(draft ->
+        draft.reuse = Optional.of(TimeLimit.positive("idle timeout of reused(...)", idleTimeout)));
   }
 
   /**
@@ -528,10 +524,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
     LibraryVersions.warnOnce();
     return FolderMigration.of(spec, options)
         .map(migration -> migration.run(warningLog()))
-        .orElseGet(
-            () ->
-                launch(
-                    spec.migration().isPresent() ? MigrationCopies.withoutMigration(spec) : spec));
+        .orElseGet(() ->
+            launch(spec.migration().isPresent() ? MigrationCopies.withoutMigration(spec) : spec));
   }
 
   private EmbeddedDeployment launch(ClusterSpec spec) {

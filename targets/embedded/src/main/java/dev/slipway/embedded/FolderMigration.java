@@ -44,25 +44,21 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
     return options
         .data()
         .map(DataFolder::new)
-        .flatMap(
-            files -> {
-              try {
-                return files
-                    .stored()
-                    .filter(
-                        stored ->
-                            stored.name().equals(spec.name())
-                                && KraftMigration.isBetween(stored, spec))
-                    .map(
-                        stored ->
-                            new FolderMigration(
-                                new KraftMigration(stored, spec, options.holdsBeforeFinalizing()),
-                                options,
-                                files));
-              } catch (IOException e) {
-                throw failure(files, e);
-              }
-            });
+        .flatMap(files -> {
+          try {
+            return files
+                .stored()
+                .filter(stored ->
+                    stored.name().equals(spec.name()) && KraftMigration.isBetween(stored, spec))
+                .map(stored ->
+                    new FolderMigration(
+                        new KraftMigration(stored, spec, options.holdsBeforeFinalizing()),
+                        options,
+                        files));
+          } catch (IOException e) {
+            throw failure(files, e);
+          }
+        });
   }
 
   /** Runs the remaining phases, and returns the cluster of the last one. */

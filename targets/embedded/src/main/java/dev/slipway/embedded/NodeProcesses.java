@@ -73,10 +73,8 @@ final class NodeProcesses {
 
   /** Sends a request of the start to each JVM in turn, and waits for its response. */
   void requestEach(Function<NodeProcess, CompletableFuture<?>> request, Deadline deadline) {
-    all.forEach(
-        host ->
-            ChildResponse.await(
-                "start of the cluster", request.apply(host.ensureRunning()), deadline));
+    all.forEach(host ->
+        ChildResponse.await("start of the cluster", request.apply(host.ensureRunning()), deadline));
   }
 
   NodeProcessSupervisor assign(String node) {

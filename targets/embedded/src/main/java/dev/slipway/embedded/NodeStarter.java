@@ -87,28 +87,25 @@ final class NodeStarter {
     CompletableFuture<@Nullable Void> result = new CompletableFuture<>();
     failures
         .first()
-        .exceptionally(
-            failure -> {
-              result.completeExceptionally(failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          result.completeExceptionally(failure);
+          return null;
+        });
     AtomicInteger left = new AtomicInteger(futures.length);
     for (CompletableFuture<?> future : futures) {
       future
-          .thenRun(
-              () -> {
-                if (left.decrementAndGet() == 0) {
-                  result.complete(null);
-                }
-              })
-          .exceptionally(
-              failure -> {
-                result.completeExceptionally(
-                    failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure);
-                return null;
-              });
+          .thenRun(() -> {
+            if (left.decrementAndGet() == 0) {
+              result.complete(null);
+            }
+          })
+          .exceptionally(failure -> {
+            result.completeExceptionally(
+                failure instanceof CompletionException && failure.getCause() != null
+                    ? failure.getCause()
+                    : failure);
+            return null;
+          });
     }
     return result;
   }
@@ -117,14 +114,13 @@ final class NodeStarter {
       Map<String, CompletableFuture<@Nullable Void>> started, NotReadyException cause) {
     List<NotReadyException.NodeFailure> failed = new ArrayList<>(failures());
     List<NotReadyException.NodeFailure> unfinished = new ArrayList<>();
-    started.forEach(
-        (name, future) -> {
-          if (future.isCompletedExceptionally()) {
-            failed.add(NodeFailureLog.of(future).map(NodeFailure::reported).orElseThrow());
-          } else if (!future.isDone()) {
-            unfinished.add(failure(nodes.get(name), "has not started yet"));
-          }
-        });
+    started.forEach((name, future) -> {
+      if (future.isCompletedExceptionally()) {
+        failed.add(NodeFailureLog.of(future).map(NodeFailure::reported).orElseThrow());
+      } else if (!future.isDone()) {
+        unfinished.add(failure(nodes.get(name), "has not started yet"));
+      }
+    });
     // Nodes that wait for a failed node are not reported as failures.
     return new NotReadyException(
         failed.isEmpty() && unfinished.isEmpty()
@@ -171,11 +167,10 @@ final class NodeStarter {
       settled =
           settled
               .thenCompose(nothing -> awaitMetadata(List.of()))
-              .thenCompose(
-                  nothing ->
-                      runStep(
-                          "new replicas are still being copied",
-                          () -> addReplicas(process, bootstrap, missing.get())));
+              .thenCompose(nothing ->
+                  runStep(
+                      "new replicas are still being copied",
+                      () -> addReplicas(process, bootstrap, missing.get())));
     }
     if (isKept && plan.quorum() instanceof QuorumPlan.Kraft) {
       settled = settled.thenCompose(nothing -> process.upgradeFeatures(bootstrap, limit.maxLeft()));
@@ -183,9 +178,8 @@ final class NodeStarter {
 
     if (dynamicSetting.isPresent()) {
       settled =
-          settled.thenCompose(
-              nothing ->
-                  process.configureBrokers(bootstrap, dynamicSetting.get(), limit.maxLeft()));
+          settled.thenCompose(nothing ->
+              process.configureBrokers(bootstrap, dynamicSetting.get(), limit.maxLeft()));
     }
     if (hasTopics && !plan.topics().isEmpty()) {
       List<String> withReplicas =
@@ -194,12 +188,10 @@ final class NodeStarter {
           settled
               .thenCompose(nothing -> awaitMetadata(List.of()))
               .thenCompose(nothing -> process.awaitLeaders(bootstrap, limit.maxLeft()))
-              .thenCompose(
-                  nothing ->
-                      process.deleteTopicSettings(bootstrap, removedSettings, limit.maxLeft()))
-              .thenCompose(
-                  nothing ->
-                      process.ensureTopics(bootstrap, topicsFile, withReplicas, limit.maxLeft()));
+              .thenCompose(nothing ->
+                  process.deleteTopicSettings(bootstrap, removedSettings, limit.maxLeft()))
+              .thenCompose(nothing ->
+                  process.ensureTopics(bootstrap, topicsFile, withReplicas, limit.maxLeft()));
     } else if (!plan.topics().isEmpty()) {
       // The controller places replicas only on brokers that are in its metadata.
       settled =
@@ -213,11 +205,10 @@ final class NodeStarter {
     if (hasTopics) {
       settled =
           settled
-              .thenCompose(
-                  nothing ->
-                      runStep(
-                          "not all partitions have a leader yet",
-                          () -> process.awaitLeaders(bootstrap, limit.maxLeft())))
+              .thenCompose(nothing ->
+                  runStep(
+                      "not all partitions have a leader yet",
+                      () -> process.awaitLeaders(bootstrap, limit.maxLeft())))
               .thenCompose(this::awaitMetadata);
     }
     try {
@@ -258,11 +249,10 @@ final class NodeStarter {
     String before = lacking;
     lacking = "is running, but " + reason;
     return work.get()
-        .thenApply(
-            result -> {
-              lacking = before;
-              return result;
-            });
+        .thenApply(result -> {
+          lacking = before;
+          return result;
+        });
   }
 
   private CompletableFuture<@Nullable Void> addReplicas(
@@ -271,23 +261,20 @@ final class NodeStarter {
         plan.brokers().stream().collect(Collectors.toMap(BrokerPlan::id, broker -> ""));
     return process
         .listReplicas(bootstrap, limit.maxLeft())
-        .thenCompose(
-            there ->
-                process
-                    .placeReplicas(
+        .thenCompose(there ->
+            process
+                .placeReplicas(
+                    bootstrap,
+                    missing.among(there.partitions(), racks, there.withOwnMinimum()),
+                    limit.maxLeft())
+                .thenCompose(nothing ->
+                    process.deleteTopicSettings(
                         bootstrap,
-                        missing.among(there.partitions(), racks, there.withOwnMinimum()),
-                        limit.maxLeft())
-                    .thenCompose(
-                        nothing ->
-                            process.deleteTopicSettings(
-                                bootstrap,
-                                missing.withOutdatedMinimum(there.withOwnMinimum()).stream()
-                                    .collect(
-                                        Collectors.toMap(
-                                            topic -> topic,
-                                            topic -> Set.of("min.insync.replicas"))),
-                                limit.maxLeft())));
+                        missing.withOutdatedMinimum(there.withOwnMinimum()).stream()
+                            .collect(
+                                Collectors.toMap(
+                                    topic -> topic, topic -> Set.of("min.insync.replicas"))),
+                        limit.maxLeft())));
   }
 
   /**

@@ -36,17 +36,16 @@ public final class Reuse {
     }
     for (WarmServerFiles files : WarmServerFiles.all()) {
       WarmServerClient.connect(files.socket(), "warm server")
-          .ifPresent(
-              server -> {
-                try (server) {
-                  boolean responds = print(server);
-                  if (arguments.contains("stop") && responds) {
-                    server.endServer();
-                  } else if (arguments.contains("stop")) {
-                    files.kill();
-                  }
-                }
-              });
+          .ifPresent(server -> {
+            try (server) {
+              boolean responds = print(server);
+              if (arguments.contains("stop") && responds) {
+                server.endServer();
+              } else if (arguments.contains("stop")) {
+                files.kill();
+              }
+            }
+          });
     }
   }
 

@@ -57,11 +57,10 @@ record ScramPasswords(ClusterPlan plan, Deadline limit) {
             .open(new LoopbackAccess(plan).door(plan.interBrokerListener()))) {
       for (SaslMechanism mechanism : SaslMechanism.values()) {
         Map<String, Optional<String>> changes = new TreeMap<>();
-        before.ifPresent(
-            spec ->
-                passwords(spec, mechanism)
-                    .keySet()
-                    .forEach(user -> changes.put(user, Optional.empty())));
+        before.ifPresent(spec ->
+            passwords(spec, mechanism)
+                .keySet()
+                .forEach(user -> changes.put(user, Optional.empty())));
         passwords(plan.spec(), mechanism)
             .forEach((user, password) -> changes.put(user, Optional.of(password)));
         if (!changes.isEmpty()) {

@@ -112,10 +112,9 @@ record SecurityFiles(SecurityPlan plan) {
 
   private static Set<String> filesOf(Set<String> users) {
     return users.stream()
-        .flatMap(
-            user ->
-                Stream.of(Credentials.CERTIFICATE, Credentials.PASSWORD, Credentials.TOKEN)
-                    .map(user::concat))
+        .flatMap(user ->
+            Stream.of(Credentials.CERTIFICATE, Credentials.PASSWORD, Credentials.TOKEN)
+                .map(user::concat))
         .collect(Collectors.toSet());
   }
 
@@ -127,13 +126,12 @@ record SecurityFiles(SecurityPlan plan) {
                     Stream.concat(
                             plan.spec().listener(listener.name()).hosts().stream(),
                             plan.cluster().brokers().stream()
-                                .flatMap(
-                                    broker ->
-                                        broker
-                                            .listener(listener.kafkaName())
-                                            .advertised()
-                                            .hostWhenKnown()
-                                            .stream()))
+                                .flatMap(broker ->
+                                    broker
+                                        .listener(listener.kafkaName())
+                                        .advertised()
+                                        .hostWhenKnown()
+                                        .stream()))
                         .collect(Collectors.toSet()),
                 listener -> Optional.empty());
     return plan.accepts(Authentication.EXTERNAL_TLS)

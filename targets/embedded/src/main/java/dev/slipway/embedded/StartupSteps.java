@@ -133,9 +133,8 @@ final class StartupSteps {
   void ensureUsers() {
     new ScramPasswords(plan, deadline).ensure(data.files().previousSpec());
     EmbeddedSecurity.of(plan)
-        .ifPresent(
-            security ->
-                phases.measure("set users", () -> data.ensureUsers(security, deadline.left())));
+        .ifPresent(security ->
+            phases.measure("set users", () -> data.ensureUsers(security, deadline.left())));
   }
 
   void prepareForProducers() {

@@ -78,21 +78,19 @@ final class TokenIssuer {
               VALIDITY));
     }
     return plan.cluster().listeners().stream()
-        .filter(
-            listener ->
-                user.authentications().contains(Authentication.OAUTH)
-                    && IssuerSettings.identifies(plan.cluster(), user, listener))
+        .filter(listener ->
+            user.authentications().contains(Authentication.OAUTH)
+                && IssuerSettings.identifies(plan.cluster(), user, listener))
         .flatMap(listener -> plan.spec().listener(listener.name()).oauth().stream())
         .filter(provider -> !ProviderTokens.isLocal(provider))
         .findFirst()
-        .map(
-            provider ->
-                TokenClaims.json(
-                    provider.issuer(),
-                    provider.audience(),
-                    provider.userClaim(),
-                    Principals.subject(user.principal()),
-                    VALIDITY));
+        .map(provider ->
+            TokenClaims.json(
+                provider.issuer(),
+                provider.audience(),
+                provider.userClaim(),
+                Principals.subject(user.principal()),
+                VALIDITY));
   }
 
   private static String token(String claims, PrivateKey key) throws GeneralSecurityException {

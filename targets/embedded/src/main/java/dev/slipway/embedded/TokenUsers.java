@@ -25,17 +25,15 @@ final class TokenUsers {
 
   private static Set<String> withTokens(ClusterPlan plan) {
     return SecurityPlan.of(plan).stream()
-        .flatMap(
-            security ->
-                security.users().stream()
-                    .filter(user -> TokenIssuer.claims(security, user).isPresent()))
-        .map(
-            user ->
-                "user "
-                    + user.name()
-                    + user.serviceAccount()
-                        .map(account -> " with ServiceAccount " + account)
-                        .orElseGet(() -> " as " + user.principal()))
+        .flatMap(security ->
+            security.users().stream()
+                .filter(user -> TokenIssuer.claims(security, user).isPresent()))
+        .map(user ->
+            "user "
+                + user.name()
+                + user.serviceAccount()
+                    .map(account -> " with ServiceAccount " + account)
+                    .orElseGet(() -> " as " + user.principal()))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -178,11 +178,10 @@ final class WarmServerFinder {
                   CHECK_INTERVAL,
                   this::connect,
                   found -> found.isPresent() || process.filter(ProcessIdentity::runs).isEmpty())
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "It did not start. Its last lines: "
-                              + LogTail.of(WarmServerProcess.log(folder.path()))));
+              .orElseThrow(() ->
+                  new IOException(
+                      "It did not start. Its last lines: "
+                          + LogTail.of(WarmServerProcess.log(folder.path()))));
       folder.leaveToChild();
       LOG.info(
           "Launched the warm server for later runs. It ends {}after {} without a run.",

@@ -50,12 +50,11 @@ final class DeployProgram {
     return ClusterSpec.builder()
         .name("odd")
         .zookeeper(zookeeper -> zookeeper.servers(1))
-        .kafka(
-            kafka -> {
-              kafka.brokers(1);
-              CODECS.forEach(
-                  codec -> kafka.topic(codec, topic -> topic.setting("compression.type", codec)));
-            })
+        .kafka(kafka -> {
+          kafka.brokers(1);
+          CODECS.forEach(
+              codec -> kafka.topic(codec, topic -> topic.setting("compression.type", codec)));
+        })
         .build();
   }
 

@@ -21,13 +21,12 @@ public final class FourLetterWord {
   }
 
   public static void awaitServing(int port) throws Exception {
-    Until.met(
-        () -> {
-          try {
-            return srvr(port).contains("Mode: ");
-          } catch (IOException notYet) {
-            return false;
-          }
-        });
+    Until.met(() -> {
+      try {
+        return srvr(port).contains("Mode: ");
+      } catch (IOException notYet) {
+        return false;
+      }
+    });
   }
 }

@@ -140,11 +140,10 @@ class JvmMemoryTest {
             .build();
     return new JvmMemory(
         EmbeddedOptions.unspecified(ClassDataArchiveMode.OFF)
-            .with(
-                draft -> {
-                  draft.ignored = ignored;
-                  draft.directMemory = direct;
-                }),
+            .with(draft -> {
+              draft.ignored = ignored;
+              draft.directMemory = direct;
+            }),
         Planner.plan(spec, facts),
         heap -> Math.min(heap, hostMemory / 2));
   }

@@ -263,10 +263,9 @@ class KeptDataTest {
     ClusterPlan after =
         plan(
             COMBINED.toBuilder()
-                .security(
-                    security ->
-                        security.user(
-                            "pod", user -> user.serviceAccount(new ServiceAccount("pod", "apps"))))
+                .security(security ->
+                    security.user(
+                        "pod", user -> user.serviceAccount(new ServiceAccount("pod", "apps"))))
                 .build());
 
     assertThatThrownBy(() -> TokenUsers.requireNoneAdded(before, after))
@@ -275,24 +274,21 @@ class KeptDataTest {
     ClusterSpec withProvider =
         COMBINED.toBuilder()
             .listener(ListenerSpec.builder().name("sso").build())
-            .security(
-                security ->
-                    security.listener(
-                        "sso",
-                        listener ->
-                            listener.oauth(
-                                provider ->
-                                    provider
-                                        .issuer("https://sso.example.com")
-                                        .signingKeys("https://sso.example.com/keys")
-                                        .audience("kafka"))))
+            .security(security ->
+                security.listener(
+                    "sso",
+                    listener ->
+                        listener.oauth(provider ->
+                            provider
+                                .issuer("https://sso.example.com")
+                                .signingKeys("https://sso.example.com/keys")
+                                .audience("kafka"))))
             .build();
     ClusterPlan withToken =
         plan(
             withProvider.toBuilder()
-                .security(
-                    security ->
-                        security.user("ann", user -> user.authentication(Authentication.OAUTH)))
+                .security(security ->
+                    security.user("ann", user -> user.authentication(Authentication.OAUTH)))
                 .build());
     assertThatThrownBy(() -> TokenUsers.requireNoneAdded(plan(withProvider), withToken))
         .hasMessageContaining("user ann as oidc:ann");

@@ -50,17 +50,16 @@ class WarningsTest {
             .build();
 
     List<String> logged =
-        LoggedWarnings.during(
-            () ->
-                assertThatThrownBy(() -> TARGET.deploy(spec))
-                    .isInstanceOfSatisfying(
-                        NotReadyException.class,
-                        e -> {
-                          assertThat(e.code()).isEqualTo(FailureCode.KAFKA_REFUSED);
-                          assertThat(e.getMessage())
-                              .contains("Unknown topic config name", "fix: use retention.ms")
-                              .hasLineCount(5);
-                        }));
+        LoggedWarnings.during(() ->
+            assertThatThrownBy(() -> TARGET.deploy(spec))
+                .isInstanceOfSatisfying(
+                    NotReadyException.class,
+                    e -> {
+                      assertThat(e.code()).isEqualTo(FailureCode.KAFKA_REFUSED);
+                      assertThat(e.getMessage())
+                          .contains("Unknown topic config name", "fix: use retention.ms")
+                          .hasLineCount(5);
+                    }));
 
     assertThat(logged).singleElement().asString().contains("fix: use retention.ms");
   }
@@ -70,13 +69,11 @@ class WarningsTest {
   void logsWhenLaunchingAndWhenReusing() {
     List<String> addresses = new ArrayList<>();
     for (int run = 0; run < 2; run++) {
-      assertLogsOnce(
-          () -> {
-            try (EmbeddedDeployment kafka =
-                TARGET.reused(Duration.ofSeconds(10)).deploy(MISSPELT)) {
-              addresses.add(kafka.bootstrapServers());
-            }
-          });
+      assertLogsOnce(() -> {
+        try (EmbeddedDeployment kafka = TARGET.reused(Duration.ofSeconds(10)).deploy(MISSPELT)) {
+          addresses.add(kafka.bootstrapServers());
+        }
+      });
     }
 
     assertThat(addresses.get(1)).isEqualTo(addresses.get(0));

@@ -48,8 +48,7 @@ final class K3sReadiness {
 
   private static boolean isReady(Node node) {
     return node.getStatus().getConditions().stream()
-        .anyMatch(
-            condition ->
-                condition.getType().equals("Ready") && condition.getStatus().equals("True"));
+        .anyMatch(condition ->
+            condition.getType().equals("Ready") && condition.getStatus().equals("True"));
   }
 }

@@ -30,12 +30,11 @@ final class ClusterAttacher {
     return target
         .cluster()
         .state(target.client())
-        .filter(
-            state ->
-                !state.isUnfinished()
-                    && new StateReader(target).spec(state).equals(deployed.spec())
-                    && new ManagedStatusReader(target)
-                        .read().nodes().stream().allMatch(ManagedClusterStatus.Node::ready))
+        .filter(state ->
+            !state.isUnfinished()
+                && new StateReader(target).spec(state).equals(deployed.spec())
+                && new ManagedStatusReader(target)
+                    .read().nodes().stream().allMatch(ManagedClusterStatus.Node::ready))
         .map(state -> new KubernetesDeployment(target, openAccess(deployed)));
   }
 

@@ -42,14 +42,13 @@ record ClusterStatusReader(TargetContext target) {
     return new ClusterStatus(
         plan,
         ServerPod.of(target, plan).stream()
-            .map(
-                node ->
-                    new NodeStatus(
-                        node,
-                        ServerPod.state(pods.get(node.name())),
-                        problems.getOrDefault(node.name(), ""),
-                        true,
-                        false))
+            .map(node ->
+                new NodeStatus(
+                    node,
+                    ServerPod.state(pods.get(node.name())),
+                    problems.getOrDefault(node.name(), ""),
+                    true,
+                    false))
             .toList(),
         steps.completed(),
         steps.remaining(),

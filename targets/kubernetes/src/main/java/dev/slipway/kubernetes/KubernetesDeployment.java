@@ -135,22 +135,19 @@ public final class KubernetesDeployment implements Deployment {
 
   @Override
   public Map<String, Object> clientSettings() {
-    return read(
-        () ->
-            settings(
-                ClientLogin.ofAdmin(access.plan(), preferredListeners()),
-                bootstrap(adminListener())));
+    return read(() ->
+        settings(
+            ClientLogin.ofAdmin(access.plan(), preferredListeners()), bootstrap(adminListener())));
   }
 
   @Override
   public Map<String, Object> clientSettings(String listener) {
-    return read(
-        () ->
-            ClientLogin.isUser(access.plan(), listener)
-                ? settingsOf(listener)
-                : settings(
-                    new ClientLogin(MutualTls.ADMIN, access.plan().listener(listener)),
-                    servers(listener)));
+    return read(() ->
+        ClientLogin.isUser(access.plan(), listener)
+            ? settingsOf(listener)
+            : settings(
+                new ClientLogin(MutualTls.ADMIN, access.plan().listener(listener)),
+                servers(listener)));
   }
 
   /**
@@ -170,11 +167,10 @@ public final class KubernetesDeployment implements Deployment {
 
   @Override
   public Map<String, Object> clientSettingsAs(String user, String listener) {
-    return read(
-        () ->
-            settings(
-                ClientLogin.of(access.plan(), user, List.of(access.plan().listener(listener))),
-                servers(listener)));
+    return read(() ->
+        settings(
+            ClientLogin.of(access.plan(), user, List.of(access.plan().listener(listener))),
+            servers(listener)));
   }
 
   private Map<String, Object> settings(ClientLogin login, String bootstrapServers) {
@@ -282,12 +278,11 @@ public final class KubernetesDeployment implements Deployment {
             .plan()
             .monitoring()
             .flatMap(monitoring -> monitoring.companion(CompanionPlan.Role.PROMETHEUS))
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "cluster "
-                            + access.plan().name()
-                            + " has no Prometheus.\n  fix: add Prometheus to monitoring(...), and deploy again"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "cluster "
+                        + access.plan().name()
+                        + " has no Prometheus.\n  fix: add Prometheus to monitoring(...), and deploy again"));
     Optional<EntrancePlan> exposedPort =
         access.plan().entrance(prometheus.party(), EntrancePlan.OUTSIDE);
     if (exposedPort.isPresent()) {
@@ -297,11 +292,10 @@ public final class KubernetesDeployment implements Deployment {
       return access
           .companion(prometheus)
           .map(address -> URI.create("http://" + address))
-          .orElseThrow(
-              () ->
-                  new IllegalStateException(
-                      prometheus.name()
-                          + ": the Prometheus pod is not ready.\n  fix: check the pod's events and log, and try again"));
+          .orElseThrow(() ->
+              new IllegalStateException(
+                  prometheus.name()
+                      + ": the Prometheus pod is not ready.\n  fix: check the pod's events and log, and try again"));
     } catch (IOException e) {
       throw new IllegalStateException(prometheus.name() + ": " + e.getMessage(), e);
     }
@@ -560,9 +554,8 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public List<ClusterNode> brokersInRack(String rack) {
     return Racks.brokers(
-            read(
-                () ->
-                    NodeRacks.of(target, access.plan()).map(NodeRacks::ofBrokers).orElse(Map.of())),
+            read(() ->
+                NodeRacks.of(target, access.plan()).map(NodeRacks::ofBrokers).orElse(Map.of())),
             rack)
         .stream()
         .map(this::broker)
@@ -665,10 +658,8 @@ public final class KubernetesDeployment implements Deployment {
   public String closeAndKeep() {
     close();
     List<String> namespaces = PodNames.namespaces(access.plan());
-    namespaces.forEach(
-        namespace ->
-            Failures.run(
-                target.cluster(), () -> TestNamespaces.release(target.client(), namespace)));
+    namespaces.forEach(namespace ->
+        Failures.run(target.cluster(), () -> TestNamespaces.release(target.client(), namespace)));
     return "cluster '"
         + access.plan().name()
         + "' in "

@@ -66,10 +66,9 @@ record ManagedStatusReader(TargetContext target) {
     List<Node> nodes = state.map(this::nodes).orElse(List.of());
     Phase phase = phase(isChanging, isUnfinished(state), nodes);
     Optional<LastFailure> recorded =
-        state.flatMap(
-            read ->
-                read.read(StateField.FAILURE)
-                    .filter(last -> phase != Phase.FAILED || read.isCurrent(last)));
+        state.flatMap(read ->
+            read.read(StateField.FAILURE)
+                .filter(last -> phase != Phase.FAILED || read.isCurrent(last)));
     String hold = HeldUpgrade.line(target, state);
     List<String> steps =
         phase == Phase.READY || phase == Phase.DEGRADED
@@ -87,13 +86,12 @@ record ManagedStatusReader(TargetContext target) {
         steps.stream().skip(1).toList(),
         phase == Phase.FAILED && recorded.isEmpty()
             ? state.map(this::unrecorded)
-            : recorded.map(
-                last ->
-                    new Failure(
-                        last.knownCode(),
-                        last.message() + hold,
-                        last.isRetryable(),
-                        Instant.ofEpochMilli(last.epochMillis()))),
+            : recorded.map(last ->
+                new Failure(
+                    last.knownCode(),
+                    last.message() + hold,
+                    last.isRetryable(),
+                    Instant.ofEpochMilli(last.epochMillis()))),
         StateValues.of(state).read(StateField.HELD));
   }
 
@@ -152,9 +150,8 @@ record ManagedStatusReader(TargetContext target) {
                         PodHealth.of(pod).map(PodHealth::reason).stream(),
                         terminating.stream()
                             .filter(claim -> claim.podName().equals(node.name()))
-                            .map(
-                                claim ->
-                                    claim.reason() + HeldUpgrade.line(target, Optional.of(state))))
+                            .map(claim ->
+                                claim.reason() + HeldUpgrade.line(target, Optional.of(state))))
                     .collect(Collectors.joining("; "));
         nodes.add(new Node(node.name(), workload.role(), reason.isEmpty(), reason));
       }

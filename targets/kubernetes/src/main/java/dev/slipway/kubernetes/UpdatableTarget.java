@@ -44,13 +44,12 @@ public interface UpdatableTarget {
   static UpdatableTarget embedded(Deployment deployment) {
     return new EmbeddedUpdatableTarget(
         UpdatableCluster.of(deployment)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "Cluster '"
-                            + deployment.spec().name()
-                            + "' is not an embedded cluster of this JVM alone."
-                            + "\n  fix: pass the result of EmbeddedTarget.deploy(...), without reused(). For a cluster on Kubernetes, use its KubernetesTarget")));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "Cluster '"
+                        + deployment.spec().name()
+                        + "' is not an embedded cluster of this JVM alone."
+                        + "\n  fix: pass the result of EmbeddedTarget.deploy(...), without reused(). For a cluster on Kubernetes, use its KubernetesTarget")));
   }
 
   /**

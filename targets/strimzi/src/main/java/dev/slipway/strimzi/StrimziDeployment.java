@@ -140,11 +140,10 @@ public final class StrimziDeployment implements Deployment {
 
   @Override
   public Map<String, Object> clientSettings(String listener) {
-    return read(
-        () ->
-            ClientLogin.isUser(plan, listener)
-                ? settingsOf(listener)
-                : at(MutualTls.ADMIN, plan.listener(listener)));
+    return read(() ->
+        ClientLogin.isUser(plan, listener)
+            ? settingsOf(listener)
+            : at(MutualTls.ADMIN, plan.listener(listener)));
   }
 
   /**
@@ -319,10 +318,9 @@ public final class StrimziDeployment implements Deployment {
                     },
                     earlier ->
                         Optional.of(earlier)
-                            .filter(
-                                any ->
-                                    StoredSpec.read(resources(), target.providers().json())
-                                        .isEmpty())));
+                            .filter(any ->
+                                StoredSpec.read(resources(), target.providers().json())
+                                    .isEmpty())));
   }
 
   @Override

@@ -45,9 +45,8 @@ public final class StrimziResources {
     }
     new ResourceRenderer(spec, plan, api.version())
         .render(providers)
-        .forEach(
-            resource ->
-                objects.add(JsonTrees.toResource(resource.json(), providers.serialization())));
+        .forEach(resource ->
+            objects.add(JsonTrees.toResource(resource.json(), providers.serialization())));
     return Manifests.of(
         spec.name(),
         objects,

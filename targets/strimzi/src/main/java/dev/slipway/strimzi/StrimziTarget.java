@@ -166,12 +166,11 @@ public final class StrimziTarget
                         () -> runDeployment(target, spec),
                         earlier ->
                             Optional.of(earlier)
-                                .filter(
-                                    any ->
-                                        StoredSpec.read(
-                                                ResourceClient.of(target.writer(), Names.of(spec)),
-                                                target.providers().json())
-                                            .equals(Optional.of(spec))))));
+                                .filter(any ->
+                                    StoredSpec.read(
+                                            ResourceClient.of(target.writer(), Names.of(spec)),
+                                            target.providers().json())
+                                        .equals(Optional.of(spec))))));
   }
 
   private ClusterPlan runDeployment(TargetContext target, ClusterSpec spec) {
@@ -237,13 +236,12 @@ public final class StrimziTarget
     ResourceClient client = ResourceClient.of(target.writer(), new Names(name, namespace));
     ClusterSpec spec =
         StoredSpec.read(client, target.providers().json())
-            .orElseThrow(
-                () ->
-                    missing(
-                        client.names(),
-                        "Secret "
-                            + client.names().state()
-                            + ".\n  fix: deploy the cluster, or pass the namespace in which it runs; use read(...) for a cluster that Slipway didn't deploy"));
+            .orElseThrow(() ->
+                missing(
+                    client.names(),
+                    "Secret "
+                        + client.names().state()
+                        + ".\n  fix: deploy the cluster, or pass the namespace in which it runs; use read(...) for a cluster that Slipway didn't deploy"));
     return new StrimziDeployment(target, StoredSpec.plan(client, spec));
   }
 
@@ -271,11 +269,10 @@ public final class StrimziTarget
     Resource kafka =
         client
             .get(Kind.KAFKA, name)
-            .orElseThrow(
-                () ->
-                    missing(
-                        client.names(),
-                        "Kafka resource of this name.\n  fix: check the name and the namespace with kubectl get kafka --all-namespaces"));
+            .orElseThrow(() ->
+                missing(
+                    client.names(),
+                    "Kafka resource of this name.\n  fix: check the name and the namespace with kubectl get kafka --all-namespaces"));
     Stream<Resource> others =
         Stream.of(Kind.POOL, Kind.TOPIC, Kind.USER)
             .flatMap(kind -> client.list(kind).stream())

@@ -174,11 +174,10 @@ class ManifestsTest {
             .kraft()
             .kafka(1)
             .expose(nodePortPerBroker())
-            .secured(
-                security ->
-                    security
-                        .listener("external", Authentication.SCRAM_SHA_512)
-                        .user("app", user -> user.produce("orders")))
+            .secured(security ->
+                security
+                    .listener("external", Authentication.SCRAM_SHA_512)
+                    .user("app", user -> user.produce("orders")))
             .build();
 
     assertThat(refusals(spec, StrimziApi.V1))
@@ -192,14 +191,11 @@ class ManifestsTest {
         cluster()
             .kraft()
             .kafka(1)
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.NONE)
-                        .user(
-                            "everybody",
-                            user -> user.authentication(Authentication.NONE).admin(true))
-                        .user("app", user -> user.produce("orders")))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.NONE)
+                    .user("everybody", user -> user.authentication(Authentication.NONE).admin(true))
+                    .user("app", user -> user.produce("orders")))
             .build();
 
     assertThat(refusals(spec, StrimziApi.V1))

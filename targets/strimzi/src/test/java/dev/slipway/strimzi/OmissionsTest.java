@@ -30,12 +30,12 @@ class OmissionsTest {
 
   private static String resource(String kind, String name, String spec) {
     return """
-        ---
-        apiVersion: kafka.strimzi.io/v1beta2
-        kind: %s
-        metadata: {name: %s, labels: {strimzi.io/cluster: shop}}
-        spec: {%s}
-        """
+    ---
+    apiVersion: kafka.strimzi.io/v1beta2
+    kind: %s
+    metadata: {name: %s, labels: {strimzi.io/cluster: shop}}
+    spec: {%s}
+    """
         .formatted(kind, name, spec);
   }
 

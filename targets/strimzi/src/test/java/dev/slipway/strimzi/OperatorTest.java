@@ -90,22 +90,19 @@ class OperatorTest {
             ? cluster(NAME).zookeeper(zookeeper -> small(zookeeper.servers(3)))
             : cluster(NAME).kraft(kraft -> small(kraft.controllers(3)));
     return quorum
-        .kafka(
-            kafka ->
-                options.accept(
-                    small(kafka.brokers(brokers)).topic("payments", topic -> topic.partitions(4))))
+        .kafka(kafka ->
+            options.accept(
+                small(kafka.brokers(brokers)).topic("payments", topic -> topic.partitions(4))))
         .expose(nodePortPerBroker())
-        .secured(
-            security ->
-                security
-                    .listener("external", Authentication.SCRAM_SHA_512)
-                    .user(
-                        "checkout",
-                        user ->
-                            user.authentication(Authentication.SCRAM_SHA_512).produce("payments"))
-                    .user(
-                        "billing",
-                        user -> user.authentication(Authentication.MUTUAL_TLS).produce("payments")))
+        .secured(security ->
+            security
+                .listener("external", Authentication.SCRAM_SHA_512)
+                .user(
+                    "checkout",
+                    user -> user.authentication(Authentication.SCRAM_SHA_512).produce("payments"))
+                .user(
+                    "billing",
+                    user -> user.authentication(Authentication.MUTUAL_TLS).produce("payments")))
         .monitoring(monitoring -> {})
         .inNamespace(namespace)
         .build();
@@ -241,11 +238,8 @@ class OperatorTest {
         ephemeralByDefault(
             cluster("open")
                 .kraft()
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(1)
-                            .resources(resources -> resources.heap("256Mi").cpu("200m")))
+                .kafka(kafka ->
+                    kafka.brokers(1).resources(resources -> resources.heap("256Mi").cpu("200m")))
                 .expose(loadBalancerPerBroker().openToAll())
                 .inNamespace(namespace + "-open")
                 .build());

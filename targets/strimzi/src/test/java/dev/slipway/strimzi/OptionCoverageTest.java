@@ -108,9 +108,8 @@ class OptionCoverageTest {
             Specs.withZooKeeper(),
             Specs.refused(),
             plain.toBuilder()
-                .kafka(
-                    kafka ->
-                        kafka.layout(layout -> layout.clientListener("A").internalListener("B")))
+                .kafka(kafka ->
+                    kafka.layout(layout -> layout.clientListener("A").internalListener("B")))
                 .build(),
             Specs.withHostNames(),
             cluster(plain)
@@ -123,23 +122,19 @@ class OptionCoverageTest {
             cluster(plain)
                 .listener("corp", 9095)
                 .listener("sso", 9096)
-                .secured(
-                    security ->
-                        security
-                            .listener(
-                                "corp",
-                                listener -> listener.clientCa("company-ca").issuingCaOnly(true))
-                            .listener(
-                                "sso",
-                                listener ->
-                                    listener.oauth(
-                                        provider ->
-                                            provider
-                                                .issuer("a")
-                                                .signingKeys("https://example.com/keys")
-                                                .audience("kafka")))
-                            .user(
-                                "billing", user -> user.subject("CN=billing").issuer("company-ca")))
+                .secured(security ->
+                    security
+                        .listener(
+                            "corp", listener -> listener.clientCa("company-ca").issuingCaOnly(true))
+                        .listener(
+                            "sso",
+                            listener ->
+                                listener.oauth(provider ->
+                                    provider
+                                        .issuer("a")
+                                        .signingKeys("https://example.com/keys")
+                                        .audience("kafka")))
+                        .user("billing", user -> user.subject("CN=billing").issuer("company-ca")))
                 .build(),
             cluster(Specs.withGateway())
                 .monitoring(monitoring -> {})
@@ -157,16 +152,14 @@ class OptionCoverageTest {
                 .build(),
             cluster()
                 .kraft()
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(1)
-                            .pod(
-                                pod ->
-                                    pod.withoutIds(true)
-                                        .jsonLogs(true)
-                                        .logLevel("root", "WARN")
-                                        .mount(MountSpec.claim("jars", "/mnt/jars").asPlugins())))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(1)
+                        .pod(pod ->
+                            pod.withoutIds(true)
+                                .jsonLogs(true)
+                                .logLevel("root", "WARN")
+                                .mount(MountSpec.claim("jars", "/mnt/jars").asPlugins())))
                 .build(),
             plain.toBuilder()
                 .kafka(kafka -> kafka.pinVersion(true))
@@ -327,10 +320,8 @@ class OptionCoverageTest {
 
   private static List<Field> options(Class<?> type) {
     return Stream.of(type.getDeclaredFields())
-        .filter(
-            field ->
-                !Modifier.isStatic(field.getModifiers())
-                    && !Modifier.isTransient(field.getModifiers()))
+        .filter(field ->
+            !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()))
         .toList();
   }
 

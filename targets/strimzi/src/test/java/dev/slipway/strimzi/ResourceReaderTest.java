@@ -132,10 +132,9 @@ class ResourceReaderTest {
             UserSpec.builder()
                 .name("checkout")
                 .authentication(Authentication.SCRAM_SHA_512)
-                .acl(
-                    acl ->
-                        acl.topic("orders-*")
-                            .allow(AclSpec.Operation.READ, AclSpec.Operation.DESCRIBE_CONFIGS))
+                .acl(acl ->
+                    acl.topic("orders-*")
+                        .allow(AclSpec.Operation.READ, AclSpec.Operation.DESCRIBE_CONFIGS))
                 .acl(acl -> acl.topic("orders-secret*").deny(AclSpec.Operation.ALL))
                 .build());
     assertThat(read.omissions())
@@ -148,17 +147,16 @@ class ResourceReaderTest {
   @Test
   void rendersWhatItHasRead() {
     Map.of(StrimziApi.V1, Specs.withKraft(), StrimziApi.V1BETA2, Specs.withZooKeeper())
-        .forEach(
-            (api, spec) -> {
-              String yaml = StrimziResources.manifests(spec, api).toYaml();
+        .forEach((api, spec) -> {
+          String yaml = StrimziResources.manifests(spec, api).toYaml();
 
-              StrimziDescription read = StrimziResources.parse(yaml);
+          StrimziDescription read = StrimziResources.parse(yaml);
 
-              assertThat(read.omissions()).isEmpty();
-              ClusterSpec.Builder again = read.spec().toBuilder().namespaces(spec.namespaces());
-              spec.annotations().forEach(again::annotation);
-              assertThat(StrimziResources.manifests(again.build(), api).toYaml()).isEqualTo(yaml);
-            });
+          assertThat(read.omissions()).isEmpty();
+          ClusterSpec.Builder again = read.spec().toBuilder().namespaces(spec.namespaces());
+          spec.annotations().forEach(again::annotation);
+          assertThat(StrimziResources.manifests(again.build(), api).toYaml()).isEqualTo(yaml);
+        });
   }
 
   @Test
@@ -548,10 +546,8 @@ class ResourceReaderTest {
     // the weight of
     // the only rule, and the pull secrets of the operator's helpers.
     assertThat(silent)
-        .allMatch(
-            line ->
-                line.matches(
-                    "slipway\\.dev/.*|id: 0|- weight: 100|- name: \"registry\"|\\\\ 100\""));
+        .allMatch(line ->
+            line.matches("slipway\\.dev/.*|id: 0|- weight: 100|- name: \"registry\"|\\\\ 100\""));
   }
 
   @Test

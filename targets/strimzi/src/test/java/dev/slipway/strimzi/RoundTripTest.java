@@ -149,9 +149,9 @@ class RoundTripTest {
     StrimziDescription read =
         parse(
             """
-        - {name: plain, port: 9092, type: internal, tls: false}
-        - {name: tls, port: 9093, type: internal, tls: true}
-        """,
+            - {name: plain, port: 9092, type: internal, tls: false}
+            - {name: tls, port: 9093, type: internal, tls: true}
+            """,
             "",
             "");
 
@@ -170,31 +170,31 @@ class RoundTripTest {
     StrimziDescription read =
         parse(
             """
-        - {name: client, port: 9092, type: internal, tls: true, authentication: {type: tls}}
-        - name: sso
-          port: 9093
-          type: internal
-          tls: true
-          authentication:
-            type: oauth
-            validIssuerUri: https://login.example.com
-            jwksEndpointUri: https://login.example.com/keys
-            userNameClaim: preferred_username
-            checkAudience: true
-            clientId: brokers
-            tlsTrustedCertificates: [{secretName: login-ca, certificate: ca.crt}]
-        """,
+            - {name: client, port: 9092, type: internal, tls: true, authentication: {type: tls}}
+            - name: sso
+              port: 9093
+              type: internal
+              tls: true
+              authentication:
+                type: oauth
+                validIssuerUri: https://login.example.com
+                jwksEndpointUri: https://login.example.com/keys
+                userNameClaim: preferred_username
+                checkAudience: true
+                clientId: brokers
+                tlsTrustedCertificates: [{secretName: login-ca, certificate: ca.crt}]
+            """,
             """
-            authorization: {type: simple, superUsers: [service-account-ops, billing]}
-          clientsCa: {generateCertificateAuthority: false}
-        """,
+                authorization: {type: simple, superUsers: [service-account-ops, billing]}
+              clientsCa: {generateCertificateAuthority: false}
+            """,
             """
-        ---
-        apiVersion: kafka.strimzi.io/v1beta2
-        kind: KafkaUser
-        metadata: {name: billing, labels: {strimzi.io/cluster: shop}}
-        spec: {authentication: {type: tls-external}}
-        """);
+            ---
+            apiVersion: kafka.strimzi.io/v1beta2
+            kind: KafkaUser
+            metadata: {name: billing, labels: {strimzi.io/cluster: shop}}
+            spec: {authentication: {type: tls-external}}
+            """);
 
     SecuritySpec security = read.spec().security().orElseThrow();
     assertThat(security.listener("client").clientCa()).contains("shop-clients-ca-cert");
@@ -226,9 +226,9 @@ class RoundTripTest {
     StrimziDescription read =
         parse(
             """
-        - {name: client, port: 9092, type: internal, tls: false}
-        - {name: route, port: 9094, type: route, tls: true, authentication: {type: oauth}}
-        """,
+            - {name: client, port: 9092, type: internal, tls: false}
+            - {name: route, port: 9094, type: route, tls: true, authentication: {type: oauth}}
+            """,
             "",
             "");
 

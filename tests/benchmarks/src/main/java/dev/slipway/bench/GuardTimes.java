@@ -53,15 +53,14 @@ final class GuardTimes {
     ClusterSpec spec =
         cluster("bench-guard")
             .kraft(1)
-            .kafka(
-                kafka -> {
-                  kafka
-                      .brokers(3)
-                      .setting("min.insync.replicas", "1")
-                      .resources(size -> size.heap("1Gi"));
-                  IntStream.range(0, TOPICS)
-                      .forEach(i -> kafka.topic("orders-" + i, topic -> topic.partitions(1)));
-                })
+            .kafka(kafka -> {
+              kafka
+                  .brokers(3)
+                  .setting("min.insync.replicas", "1")
+                  .resources(size -> size.heap("1Gi"));
+              IntStream.range(0, TOPICS)
+                  .forEach(i -> kafka.topic("orders-" + i, topic -> topic.partitions(1)));
+            })
             .build();
     Path files = Files.createTempDirectory("bench-guard");
     try (EmbeddedDeployment kafka =
@@ -101,12 +100,11 @@ final class GuardTimes {
     stopInTurn(() -> kafka.broker(LAST).stop());
     check("check after a clean stop");
     start("start after a clean stop");
-    stopInTurn(
-        () -> {
-          // No other replica has these records, so the volume may lose some.
-          write(SMALL_BATCHES, number -> "orders-0");
-          kafka.broker(LAST).kill();
-        });
+    stopInTurn(() -> {
+      // No other replica has these records, so the volume may lose some.
+      write(SMALL_BATCHES, number -> "orders-0");
+      kafka.broker(LAST).kill();
+    });
     check("check after a kill");
     try (RandomAccessFile segment =
         new RandomAccessFile(logs.resolve("orders-0-0/00000000000000000000.log").toFile(), "rw")) {

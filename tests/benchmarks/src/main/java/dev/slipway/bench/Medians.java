@@ -20,15 +20,14 @@ final class Medians {
   void print() {
     System.out.printf("%n| | median s | least | most | first / this |%n|---|---|---|---|---|%n");
     double first = median(seconds.values().iterator().next());
-    seconds.forEach(
-        (variant, taken) ->
-            System.out.printf(
-                "| %s | %.2f | %.2f | %.2f | %.2f |%n",
-                variant,
-                median(taken),
-                Collections.min(taken),
-                Collections.max(taken),
-                first / median(taken)));
+    seconds.forEach((variant, taken) ->
+        System.out.printf(
+            "| %s | %.2f | %.2f | %.2f | %.2f |%n",
+            variant,
+            median(taken),
+            Collections.min(taken),
+            Collections.max(taken),
+            first / median(taken)));
   }
 
   static double median(List<Double> values) {

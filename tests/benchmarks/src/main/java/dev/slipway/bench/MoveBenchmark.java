@@ -71,13 +71,12 @@ public final class MoveBenchmark {
             ? cluster(name).kraft(controllers -> controllers.controllers(3).storage(storage))
             : cluster(name).zookeeper(servers -> servers.servers(3).storage(storage));
     return withQuorum
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .version(usesKraft ? "4.3.1" : "3.9.2")
-                    .storage(storage)
-                    .topic(TOPIC, topic -> topic.partitions(30)))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .version(usesKraft ? "4.3.1" : "3.9.2")
+                .storage(storage)
+                .topic(TOPIC, topic -> topic.partitions(30)))
         .expose(nodePortPerBroker())
         .build();
   }

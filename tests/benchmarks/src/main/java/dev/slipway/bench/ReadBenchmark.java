@@ -66,31 +66,23 @@ public final class ReadBenchmark {
   private static ClusterSpec original() {
     return cluster("bench")
         .kraft(3)
-        .kafka(
-            kafka -> {
-              kafka.brokers(30);
-              IntStream.range(0, TOPICS)
-                  .forEach(
-                      number ->
-                          kafka.topic(
-                              "topic-" + number,
-                              topic -> topic.setting("retention.ms", "86400000")));
-            })
-        .secured(
-            security ->
-                IntStream.range(0, USERS)
-                    .forEach(
-                        number ->
-                            security.user(
-                                "user-" + number,
-                                user ->
-                                    IntStream.range(0, ACLS_OF_USER)
-                                        .forEach(
-                                            topic ->
-                                                user.consume(
-                                                    "topic-"
-                                                        + (number * ACLS_OF_USER + topic)
-                                                            % TOPICS)))))
+        .kafka(kafka -> {
+          kafka.brokers(30);
+          IntStream.range(0, TOPICS)
+              .forEach(number ->
+                  kafka.topic(
+                      "topic-" + number, topic -> topic.setting("retention.ms", "86400000")));
+        })
+        .secured(security ->
+            IntStream.range(0, USERS)
+                .forEach(number ->
+                    security.user(
+                        "user-" + number,
+                        user ->
+                            IntStream.range(0, ACLS_OF_USER)
+                                .forEach(topic ->
+                                    user.consume(
+                                        "topic-" + (number * ACLS_OF_USER + topic) % TOPICS)))))
         .build();
   }
 

@@ -45,12 +45,11 @@ public final class RollBenchmark {
     ClusterSpec plain =
         cluster(NAME)
             .zookeeper(servers -> servers.servers(3).storage(persistent("1Gi")))
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(BROKERS)
-                        .storage(persistent("1Gi"))
-                        .topic(TOPIC, topic -> topic.partitions(30)))
+            .kafka(kafka ->
+                kafka
+                    .brokers(BROKERS)
+                    .storage(persistent("1Gi"))
+                    .topic(TOPIC, topic -> topic.partitions(30)))
             .expose(nodePortPerBroker())
             .build();
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
@@ -79,11 +78,8 @@ public final class RollBenchmark {
           .progress(writer::note)
           .deploy(
               cluster(spec)
-                  .kafka(
-                      brokers ->
-                          brokers
-                              .setting("queued.max.requests", "400")
-                              .setting("num.partitions", "2"))
+                  .kafka(brokers ->
+                      brokers.setting("queued.max.requests", "400").setting("num.partitions", "2"))
                   .build())
           .close();
       System.out.println("restart of all nodes, longest wait: " + writer.takeLongestWait());

@@ -100,13 +100,13 @@ public final class ScrapeBenchmark {
         Files.writeString(
             folder.resolve("server.properties"),
             """
-        process.roles=broker,controller
-        node.id=0
-        controller.quorum.voters=0@127.0.0.1:19093
-        controller.listener.names=CONTROLLER
-        listeners=PLAINTEXT://127.0.0.1:19092,CONTROLLER://127.0.0.1:19093
-        log.dirs=data
-        """);
+            process.roles=broker,controller
+            node.id=0
+            controller.quorum.voters=0@127.0.0.1:19093
+            controller.listener.names=CONTROLLER
+            listeners=PLAINTEXT://127.0.0.1:19092,CONTROLLER://127.0.0.1:19093
+            log.dirs=data
+            """);
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx1g",

@@ -60,22 +60,19 @@ public final class SizeBenchmark {
   private static ClusterSpec spec(int factor) {
     return cluster("bench-size-" + factor)
         .kraft(1)
-        .kafka(
-            kafka -> {
-              kafka.brokers(3);
-              IntStream.range(0, 20 * factor)
-                  .forEach(
-                      i ->
-                          kafka.topic(
-                              "orders-" + i,
-                              topic -> topic.partitions(2).setting("retention.ms", "86400000")));
-            })
-        .secured(
-            security -> {
-              security.listener("client", Authentication.SCRAM_SHA_512);
-              IntStream.range(0, 5 * factor)
-                  .forEach(i -> security.user("service-" + i, user -> user.produce("orders-" + i)));
-            })
+        .kafka(kafka -> {
+          kafka.brokers(3);
+          IntStream.range(0, 20 * factor)
+              .forEach(i ->
+                  kafka.topic(
+                      "orders-" + i,
+                      topic -> topic.partitions(2).setting("retention.ms", "86400000")));
+        })
+        .secured(security -> {
+          security.listener("client", Authentication.SCRAM_SHA_512);
+          IntStream.range(0, 5 * factor)
+              .forEach(i -> security.user("service-" + i, user -> user.produce("orders-" + i)));
+        })
         .build();
   }
 

@@ -41,26 +41,22 @@ public final class UpdateBenchmark {
   static ClusterSpec spec(String name, int topics) {
     return cluster(name)
         .kraft()
-        .kafka(
-            kafka -> {
-              kafka.brokers(3);
-              IntStream.range(0, topics)
-                  .forEach(
-                      i ->
-                          kafka.topic(
-                              "orders-" + i, topic -> topic.setting("retention.ms", "86400000")));
-            })
+        .kafka(kafka -> {
+          kafka.brokers(3);
+          IntStream.range(0, topics)
+              .forEach(i ->
+                  kafka.topic("orders-" + i, topic -> topic.setting("retention.ms", "86400000")));
+        })
         .build();
   }
 
   static ClusterSpec withUsers(ClusterSpec spec) {
     return cluster(spec)
-        .secured(
-            security -> {
-              security.listener("client", Authentication.SCRAM_SHA_512);
-              IntStream.range(0, 500)
-                  .forEach(i -> security.user("service-" + i, user -> user.produce("orders-" + i)));
-            })
+        .secured(security -> {
+          security.listener("client", Authentication.SCRAM_SHA_512);
+          IntStream.range(0, 500)
+              .forEach(i -> security.user("service-" + i, user -> user.produce("orders-" + i)));
+        })
         .build();
   }
 

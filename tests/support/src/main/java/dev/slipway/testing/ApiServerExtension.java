@@ -89,12 +89,11 @@ public final class ApiServerExtension implements BeforeAllCallback, AfterAllCall
   public static void finishDeletion(Resource<StatefulSet> set) {
     set.waitUntilCondition(
         there -> there.getMetadata().getDeletionTimestamp() != null, 5, TimeUnit.MINUTES);
-    set.edit(
-        existing ->
-            new StatefulSetBuilder(existing)
-                .editMetadata()
-                .withFinalizers(List.of())
-                .endMetadata()
-                .build());
+    set.edit(existing ->
+        new StatefulSetBuilder(existing)
+            .editMetadata()
+            .withFinalizers(List.of())
+            .endMetadata()
+            .build());
   }
 }

@@ -147,12 +147,11 @@ public final class Browser implements AutoCloseable {
 
   /** Waits for an element, gives it the focus and presses keys. */
   public void type(String selector, String keys) throws Exception {
-    Until.met(
-        () ->
-            evaluate(
-                    "[...document.querySelectorAll(arguments[0])].map(one => one.focus()).length",
-                    selector)
-                .equals("1"));
+    Until.met(() ->
+        evaluate(
+                "[...document.querySelectorAll(arguments[0])].map(one => one.focus()).length",
+                selector)
+            .equals("1"));
     post(
         "/actions",
         Map.of(
@@ -166,10 +165,9 @@ public final class Browser implements AutoCloseable {
                     "actions",
                     keys.chars()
                         .mapToObj(Character::toString)
-                        .flatMap(
-                            key ->
-                                Stream.of("keyDown", "keyUp")
-                                    .map(type -> Map.of("type", type, "value", key)))
+                        .flatMap(key ->
+                            Stream.of("keyDown", "keyUp")
+                                .map(type -> Map.of("type", type, "value", key)))
                         .toList()))));
   }
 

@@ -263,18 +263,17 @@ public final class ChartStandIn {
               .endSpec()
               .build());
       Map.of("broker", "broker", "controller", "controller-eligible")
-          .forEach(
-              (suffix, component) ->
-                  apply(
-                      new PodDisruptionBudgetBuilder()
-                          .withMetadata(metadata(NAME + "-" + suffix, selector(component)))
-                          .withNewSpec()
-                          .withNewMinAvailable(1)
-                          .withNewSelector()
-                          .withMatchLabels(selector(component))
-                          .endSelector()
-                          .endSpec()
-                          .build()));
+          .forEach((suffix, component) ->
+              apply(
+                  new PodDisruptionBudgetBuilder()
+                      .withMetadata(metadata(NAME + "-" + suffix, selector(component)))
+                      .withNewSpec()
+                      .withNewMinAvailable(1)
+                      .withNewSelector()
+                      .withMatchLabels(selector(component))
+                      .endSelector()
+                      .endSpec()
+                      .build()));
     }
     nodes().forEach(this::installServices);
     nodes().forEach(this::installNodes);
@@ -392,16 +391,15 @@ public final class ChartStandIn {
       ObjectMeta metadata, Map<String, String> selector, Map<String, Integer> ports) {
     ServiceBuilder service =
         new ServiceBuilder().withMetadata(metadata).withNewSpec().withSelector(selector).endSpec();
-    ports.forEach(
-        (name, port) ->
-            service
-                .editSpec()
-                .addNewPort()
-                .withName("tcp-" + name.replace("kafka-", ""))
-                .withPort(port)
-                .withNewTargetPort(name)
-                .endPort()
-                .endSpec());
+    ports.forEach((name, port) ->
+        service
+            .editSpec()
+            .addNewPort()
+            .withName("tcp-" + name.replace("kafka-", ""))
+            .withPort(port)
+            .withNewTargetPort(name)
+            .endPort()
+            .endSpec());
     return service;
   }
 
@@ -444,9 +442,8 @@ public final class ChartStandIn {
             "128",
             "ZOO_SERVERS",
             IntStream.range(0, servers)
-                .mapToObj(
-                    ordinal ->
-                        host(name, ordinal, serversNamespace) + ":2888:3888::" + (ordinal + 1))
+                .mapToObj(ordinal ->
+                    host(name, ordinal, serversNamespace) + ":2888:3888::" + (ordinal + 1))
                 .collect(Collectors.joining(" ")))
         .forEach((key, value) -> container.addNewEnv().withName(key).withValue(value).endEnv());
     apply(statefulSet(name, labels, servers, container, "zookeeper", List.of()));
@@ -574,13 +571,12 @@ public final class ChartStandIn {
                 "listener.security.protocol.map",
                 Stream.of("client", "internal", "external", "controller")
                     .limit(servers > 0 ? 3 : 4)
-                    .map(
-                        name ->
-                            kafkaName(name)
-                                + ":"
-                                + (hasPlaintextClients && name.matches("client|external")
-                                    ? "PLAINTEXT"
-                                    : protocol))
+                    .map(name ->
+                        kafkaName(name)
+                            + ":"
+                            + (hasPlaintextClients && name.matches("client|external")
+                                ? "PLAINTEXT"
+                                : protocol))
                     .collect(Collectors.joining(","))));
     if (isOld()) {
       settings.putAll(
@@ -644,13 +640,12 @@ public final class ChartStandIn {
                   : "")
               + " user_user1=\"password-placeholder-0\" user_user2=\"password-placeholder-1\";");
       Stream.of(256, 512)
-          .forEach(
-              bits ->
-                  settings.put(
-                      prefix + ".scram-sha-" + bits + ".sasl.jaas.config",
-                      "org.apache.kafka.common.security.scram.ScramLoginModule required"
-                          + (isInternal ? brokersLogin : "")
-                          + ";"));
+          .forEach(bits ->
+              settings.put(
+                  prefix + ".scram-sha-" + bits + ".sasl.jaas.config",
+                  "org.apache.kafka.common.security.scram.ScramLoginModule required"
+                      + (isInternal ? brokersLogin : "")
+                      + ";"));
     }
     if (servers == 0) {
       settings.putAll(
@@ -697,13 +692,12 @@ public final class ChartStandIn {
     }
     if (isOld()) {
       settings(nodes)
-          .forEach(
-              (key, value) ->
-                  variables.put(
-                      key.equals("inter.broker.listener.name")
-                          ? "KAFKA_INTER_BROKER_LISTENER_NAME"
-                          : "KAFKA_CFG_" + key.toUpperCase(Locale.ROOT).replace('.', '_'),
-                      value));
+          .forEach((key, value) ->
+              variables.put(
+                  key.equals("inter.broker.listener.name")
+                      ? "KAFKA_INTER_BROKER_LISTENER_NAME"
+                      : "KAFKA_CFG_" + key.toUpperCase(Locale.ROOT).replace('.', '_'),
+                  value));
     } else {
       apply(
           new ConfigMapBuilder()
@@ -755,23 +749,22 @@ public final class ChartStandIn {
             "inter-broker-password",
             "KAFKA_CONTROLLER_PASSWORD",
             "controller-password")
-        .forEach(
-            (name, key) -> {
-              if (hasPlaintextClients && name.startsWith("KAFKA_CLIENT_")) {
-                return;
-              }
-              if (chart >= 32) {
-                variables.put(name + "_FILE", "/secrets/" + key);
-              } else {
-                container
-                    .addNewEnv()
-                    .withName(name)
-                    .withNewValueFrom()
-                    .withNewSecretKeyRef(key, passwords(), false)
-                    .endValueFrom()
-                    .endEnv();
-              }
-            });
+        .forEach((name, key) -> {
+          if (hasPlaintextClients && name.startsWith("KAFKA_CLIENT_")) {
+            return;
+          }
+          if (chart >= 32) {
+            variables.put(name + "_FILE", "/secrets/" + key);
+          } else {
+            container
+                .addNewEnv()
+                .withName(name)
+                .withNewValueFrom()
+                .withNewSecretKeyRef(key, passwords(), false)
+                .endValueFrom()
+                .endEnv();
+          }
+        });
     if (chart >= 32) {
       volumes.add(
           new VolumeBuilder()

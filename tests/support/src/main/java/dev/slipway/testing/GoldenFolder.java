@@ -25,11 +25,10 @@ public record GoldenFolder(Path folder) {
   public void matches(SortedMap<String, String> files) throws IOException {
     SortedMap<String, String> produced = new TreeMap<>(files);
     // The bytes of classes depend on the compiler.
-    produced.replaceAll(
-        (name, text) ->
-            text.replaceAll(
-                "(slipway-agent\\.jar: )\"?[A-Za-z0-9+/=\\\\\\s]{100,}?\"?\n(?=\\S|  [\\w.-]+:|\\z)",
-                "$1\"AAAA\"\n"));
+    produced.replaceAll((name, text) ->
+        text.replaceAll(
+            "(slipway-agent\\.jar: )\"?[A-Za-z0-9+/=\\\\\\s]{100,}?\"?\n(?=\\S|  [\\w.-]+:|\\z)",
+            "$1\"AAAA\"\n"));
     if (updates()) {
       write(produced);
     }

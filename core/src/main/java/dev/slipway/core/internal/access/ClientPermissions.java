@@ -35,10 +35,8 @@ public record ClientPermissions(Extent extent, boolean mayDescribeAcls) {
         : new ClientPermissions(
             Extent.SOMETHING,
             allowed.stream()
-                .anyMatch(
-                    acl ->
-                        acl.resource().equals("CLUSTER")
-                            && IMPLY_DESCRIBE.contains(acl.operation())));
+                .anyMatch(acl ->
+                    acl.resource().equals("CLUSTER") && IMPLY_DESCRIBE.contains(acl.operation())));
   }
 
   /** Checks whether the client may do anything. */

@@ -59,17 +59,16 @@ public final class OpenLoadBalancers {
 
   private static List<Problem> asErrors(List<Problem> problems, Predicate<String> isOpen) {
     return problems.stream()
-        .map(
-            problem ->
-                problem.code() == ProblemCode.OPEN_LOAD_BALANCER && !isOpen.test(problem.place())
-                    ? new Problem(
-                        problem.code(),
-                        Severity.ERROR,
-                        problem.place(),
-                        problem.value(),
-                        problem.expectation(),
-                        problem.fix())
-                    : problem)
+        .map(problem ->
+            problem.code() == ProblemCode.OPEN_LOAD_BALANCER && !isOpen.test(problem.place())
+                ? new Problem(
+                    problem.code(),
+                    Severity.ERROR,
+                    problem.place(),
+                    problem.value(),
+                    problem.expectation(),
+                    problem.fix())
+                : problem)
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
   }

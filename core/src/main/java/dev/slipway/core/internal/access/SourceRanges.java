@@ -30,10 +30,9 @@ public final class SourceRanges {
     List<String> prefixes = wider.stream().flatMap(range -> prefix(range).stream()).toList();
     return (ranges.isEmpty() ? ALL : ranges)
         .stream()
-            .allMatch(
-                range ->
-                    wider.contains(range)
-                        || prefix(range).filter(bits -> isCovered(bits, prefixes)).isPresent());
+            .allMatch(range ->
+                wider.contains(range)
+                    || prefix(range).filter(bits -> isCovered(bits, prefixes)).isPresent());
   }
 
   /** Checks whether one block contains a prefix, or several contain both of its halves. */

@@ -42,11 +42,10 @@ public final class BuilderStateException extends IllegalStateException {
 
   private static String message(List<RequiredAttribute> missing) {
     return missing.stream()
-        .map(
-            attribute ->
-                "%s.%s: not set (expected: %s)\n  fix: call %s"
-                    .formatted(
-                        attribute.type(), attribute.name(), attribute.meaning(), attribute.call()))
+        .map(attribute ->
+            "%s.%s: not set (expected: %s)\n  fix: call %s"
+                .formatted(
+                    attribute.type(), attribute.name(), attribute.meaning(), attribute.call()))
         .collect(Collectors.joining("\n"));
   }
 }

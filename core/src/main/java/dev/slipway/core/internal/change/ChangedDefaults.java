@@ -74,14 +74,13 @@ public record ChangedDefaults(String version, List<Delta> deltas) {
             "kafka.version",
             version,
             deltas.stream()
-                .map(
-                    delta ->
-                        "\n        "
-                            + delta.path()
-                            + ": "
-                            + text(delta.before())
-                            + " → "
-                            + text(delta.after()))
+                .map(delta ->
+                    "\n        "
+                        + delta.path()
+                        + ": "
+                        + text(delta.before())
+                        + " → "
+                        + text(delta.after()))
                 .collect(
                     Collectors.joining(
                         "",

@@ -38,11 +38,10 @@ public final class SettingValues {
   /** Returns a delta for each setting with different values, in the order of the names. */
   public static List<Delta> deltas(Subject subject, Map<String, ?> before, Map<String, ?> after) {
     return Delta.between(subject, before, after).stream()
-        .filter(
-            delta ->
-                delta.before().isEmpty()
-                    || delta.after().isEmpty()
-                    || !areSame(delta.path(), delta.before().get(), delta.after().get()))
+        .filter(delta ->
+            delta.before().isEmpty()
+                || delta.after().isEmpty()
+                || !areSame(delta.path(), delta.before().get(), delta.after().get()))
         .toList();
   }
 

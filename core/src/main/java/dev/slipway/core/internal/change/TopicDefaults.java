@@ -46,9 +46,8 @@ public final class TopicDefaults {
 
   private Stream<String> sources(String ofTopic) {
     return brokerSetting(ofTopic).stream()
-        .flatMap(
-            name ->
-                Stream.concat(Stream.of(name), OTHER_UNITS.getOrDefault(name, List.of()).stream()));
+        .flatMap(name ->
+            Stream.concat(Stream.of(name), OTHER_UNITS.getOrDefault(name, List.of()).stream()));
   }
 
   /**

@@ -66,10 +66,8 @@ public record TopicState(
     Map<String, Object> before = new HashMap<>(settings);
     before
         .keySet()
-        .removeIf(
-            name ->
-                !topic.settings().containsKey(name)
-                    && !(removed.contains(name) && own.contains(name)));
+        .removeIf(name ->
+            !topic.settings().containsKey(name) && !(removed.contains(name) && own.contains(name)));
     Map<String, Object> after = new HashMap<>(topic.settings());
     before.put(Subject.Topic.PARTITIONS, partitions);
     after.put(Subject.Topic.PARTITIONS, topic.partitions());
@@ -83,15 +81,14 @@ public record TopicState(
     List<Delta> deltas = new ArrayList<>(SettingValues.deltas(subject, before, after));
     // An inherited value would change with the default of the brokers.
     new TreeMap<>(topic.settings())
-        .forEach(
-            (name, value) -> {
-              String present = settings.get(name);
-              if (!own.contains(name)
-                  && present != null
-                  && SettingValues.areSame(name, value, present)) {
-                deltas.add(Delta.of(subject, name, value, value));
-              }
-            });
+        .forEach((name, value) -> {
+          String present = settings.get(name);
+          if (!own.contains(name)
+              && present != null
+              && SettingValues.areSame(name, value, present)) {
+            deltas.add(Delta.of(subject, name, value, value));
+          }
+        });
     return deltas;
   }
 }

@@ -40,13 +40,12 @@ public record CipherSuites(String setting, String suites, String protocols) {
   /** Returns the suites of a ZooKeeper server for clients, and those for other servers. */
   public static Stream<CipherSuites> ofZooKeeper(Map<String, String> settings) {
     return Stream.of("ssl.", "ssl.quorum.")
-        .flatMap(
-            prefix ->
-                of(
-                    settings,
-                    prefix + "ciphersuites",
-                    settings.getOrDefault(prefix + "enabledProtocols", BOTH))
-                    .stream());
+        .flatMap(prefix ->
+            of(
+                settings,
+                prefix + "ciphersuites",
+                settings.getOrDefault(prefix + "enabledProtocols", BOTH))
+                .stream());
   }
 
   private static Optional<CipherSuites> of(
@@ -64,11 +63,10 @@ public record CipherSuites(String setting, String suites, String protocols) {
    */
   public boolean fit(String algorithm) {
     return Stream.of(suites.split(",", -1))
-        .anyMatch(
-            suite ->
-                suite.contains("_WITH_")
-                    ? protocols.contains("TLSv1.2")
-                        && suite.contains(algorithm.equals("EC") ? "_ECDSA_" : "_RSA_")
-                    : protocols.contains("TLSv1.3") && !suite.isBlank());
+        .anyMatch(suite ->
+            suite.contains("_WITH_")
+                ? protocols.contains("TLSv1.2")
+                    && suite.contains(algorithm.equals("EC") ? "_ECDSA_" : "_RSA_")
+                : protocols.contains("TLSv1.3") && !suite.isBlank());
   }
 }

@@ -25,11 +25,8 @@ public record Issuer(Authentication kind, String name) {
     return listener
         .clientCa()
         .map(secret -> new Issuer(Authentication.EXTERNAL_TLS, secret))
-        .or(
-            () ->
-                listener
-                    .oauth()
-                    .map(provider -> new Issuer(Authentication.OAUTH, provider.issuer())));
+        .or(() ->
+            listener.oauth().map(provider -> new Issuer(Authentication.OAUTH, provider.issuer())));
   }
 
   /** Returns the issuers of a kind, in the order of their listeners. */

@@ -135,10 +135,8 @@ public record NodeLayout(
                   OptionalInt.of(CONTROLLER_PORT));
         };
     Map<Use, PortSpec> ports = new EnumMap<>(Use.class);
-    numbers.forEach(
-        (use, number) ->
-            ports.put(
-                use, new PortSpec(use, "tcp-" + use.name().toLowerCase(Locale.ROOT), number)));
+    numbers.forEach((use, number) ->
+        ports.put(use, new PortSpec(use, "tcp-" + use.name().toLowerCase(Locale.ROOT), number)));
     return ports;
   }
 

@@ -78,10 +78,8 @@ public final class NodeStorage {
           return Optional.ofNullable(running.get(role))
               .or(() -> former.map(NodeStorage::of))
               .or(() -> Optional.ofNullable(retained.get(role)))
-              .filter(
-                  existing ->
-                      !existing.equals(standard)
-                          || former.filter(NodeStorage::isNamed).isPresent());
+              .filter(existing ->
+                  !existing.equals(standard) || former.filter(NodeStorage::isNamed).isPresent());
         });
   }
 

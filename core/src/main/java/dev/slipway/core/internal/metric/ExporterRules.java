@@ -71,30 +71,28 @@ public record ExporterRules(
     List<Map<String, Object>> rules = new ArrayList<>();
     Map<String, Object> options = new TreeMap<>();
     entries("the text", load(text))
-        .forEach(
-            (key, value) -> {
-              switch (key) {
-                case "includeObjectNames", "whitelistObjectNames" ->
-                    beans.addAll(beans(key, value));
-                case "excludeObjectNames", "blacklistObjectNames" ->
-                    options.put(EXCLUSIONS, beans(key, value));
-                case "lowercaseOutputName",
-                    "lowercaseOutputLabelNames",
-                    "autoExcludeObjectNameAttributes" ->
-                    options.put(key, flag(key, value));
-                case "rules" ->
-                    items(key, value)
-                        .forEach(rule -> rules.add(rule("rules[" + rules.size() + "]", rule)));
-                default -> {
-                  if (!OF_REMOTE_JVMS.contains(key)) {
-                    throw invalid(
-                        key,
-                        "an unknown option",
-                        "rules, includeObjectNames, excludeObjectNames, lowercaseOutputName or lowercaseOutputLabelNames");
-                  }
-                }
+        .forEach((key, value) -> {
+          switch (key) {
+            case "includeObjectNames", "whitelistObjectNames" -> beans.addAll(beans(key, value));
+            case "excludeObjectNames", "blacklistObjectNames" ->
+                options.put(EXCLUSIONS, beans(key, value));
+            case "lowercaseOutputName",
+                "lowercaseOutputLabelNames",
+                "autoExcludeObjectNameAttributes" ->
+                options.put(key, flag(key, value));
+            case "rules" ->
+                items(key, value)
+                    .forEach(rule -> rules.add(rule("rules[" + rules.size() + "]", rule)));
+            default -> {
+              if (!OF_REMOTE_JVMS.contains(key)) {
+                throw invalid(
+                    key,
+                    "an unknown option",
+                    "rules, includeObjectNames, excludeObjectNames, lowercaseOutputName or lowercaseOutputLabelNames");
               }
-            });
+            }
+          }
+        });
     // These are the defaults of the exporter: all beans, in its own format.
     return new ExporterRules(
         beans.isEmpty() ? List.of("*:*") : beans,
@@ -272,12 +270,11 @@ public record ExporterRules(
       throw invalid(place, kind(value), "options with values, as in 'rules:' or 'pattern: ...'");
     }
     Map<String, Object> entries = new LinkedHashMap<>();
-    map.forEach(
-        (key, content) -> {
-          if (content != null) {
-            entries.put(text(place, key), content);
-          }
-        });
+    map.forEach((key, content) -> {
+      if (content != null) {
+        entries.put(text(place, key), content);
+      }
+    });
     return entries;
   }
 

@@ -28,11 +28,10 @@ public final class FileTree {
    * @throws IOException for the first file that stays. All other files are deleted.
    */
   public static void delete(Path root) throws IOException {
-    FileRetry.call(
-        () -> {
-          renameAndDelete(root);
-          return root;
-        });
+    FileRetry.call(() -> {
+      renameAndDelete(root);
+      return root;
+    });
   }
 
   private static void renameAndDelete(Path root) throws IOException {

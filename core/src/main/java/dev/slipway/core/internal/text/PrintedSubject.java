@@ -27,11 +27,10 @@ public final class PrintedSubject {
 
   private static Optional<String> reversed(String text) {
     return Principals.distinguishedName(text)
-        .map(
-            name -> {
-              Deque<String> attributes = new ArrayDeque<>();
-              ATTRIBUTE.matcher(name).results().forEach(one -> attributes.push(one.group()));
-              return String.join(",", attributes);
-            });
+        .map(name -> {
+          Deque<String> attributes = new ArrayDeque<>();
+          ATTRIBUTE.matcher(name).results().forEach(one -> attributes.push(one.group()));
+          return String.join(",", attributes);
+        });
   }
 }

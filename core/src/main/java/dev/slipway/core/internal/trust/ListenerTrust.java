@@ -59,16 +59,14 @@ public final class ListenerTrust {
   public static String file(String ofClients, String ofNodes, Optional<String> existing) {
     String cas = ofNodes + requireFew(bundle(ofClients));
     return existing
-        .filter(
-            file ->
-                file.startsWith(cas)
-                    && Pem.certificates(file).size() == Pem.certificates(cas).size() + 1)
-        .orElseGet(
-            () ->
-                cas
-                    + CertificateAuthority.Factory.load()
-                        .create("marker " + UUID.randomUUID())
-                        .certificate());
+        .filter(file ->
+            file.startsWith(cas)
+                && Pem.certificates(file).size() == Pem.certificates(cas).size() + 1)
+        .orElseGet(() ->
+            cas
+                + CertificateAuthority.Factory.load()
+                    .create("marker " + UUID.randomUUID())
+                    .certificate());
   }
 
   private static String requireFew(String bundle) {

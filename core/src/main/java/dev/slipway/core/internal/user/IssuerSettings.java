@@ -35,10 +35,8 @@ public final class IssuerSettings {
     return settings.keySet().stream()
         .filter(key -> key.startsWith(OF_LISTENER))
         .map(key -> key.substring(OF_LISTENER.length()).split("\\.", 2)[0])
-        .filter(
-            name ->
-                isUnqualified(
-                    OF_LISTENER + name + ".", key -> Optional.ofNullable(settings.get(key))))
+        .filter(name ->
+            isUnqualified(OF_LISTENER + name + ".", key -> Optional.ofNullable(settings.get(key))))
         .map(name -> name.toUpperCase(Locale.ROOT))
         .collect(Collectors.toSet());
   }
@@ -79,21 +77,19 @@ public final class IssuerSettings {
    */
   public static boolean withdrawsPrincipals(ClusterPlan before, ClusterPlan after) {
     return Issuer.KINDS.stream()
-        .anyMatch(
-            kind -> {
-              Set<Issuer> next = unqualified(after, kind);
-              return !next.isEmpty() && !next.containsAll(unqualified(before, kind));
-            });
+        .anyMatch(kind -> {
+          Set<Issuer> next = unqualified(after, kind);
+          return !next.isEmpty() && !next.containsAll(unqualified(before, kind));
+        });
   }
 
   /** Checks whether an issuer gets the unqualified principals that another one has had. */
   public static boolean passesPrincipals(ClusterPlan before, ClusterPlan after) {
     return Issuer.KINDS.stream()
-        .anyMatch(
-            kind -> {
-              Set<Issuer> former = unqualified(before, kind);
-              return !former.isEmpty() && !former.containsAll(unqualified(after, kind));
-            });
+        .anyMatch(kind -> {
+          Set<Issuer> former = unqualified(before, kind);
+          return !former.isEmpty() && !former.containsAll(unqualified(after, kind));
+        });
   }
 
   /** Checks whether a listener accepts the credentials of a user, and gives them its principal. */

@@ -50,13 +50,12 @@ public final class PlannedUsers {
     Set<AclPlan> acls = new HashSet<>();
     plan.spec()
         .security()
-        .ifPresent(
-            security -> {
-              acls.addAll(SharedPermissions.acls(security));
-              for (UserPlan user : of(plan)) {
-                user.acls().forEach(acl -> acls.add(ofUser.apply(user, acl)));
-              }
-            });
+        .ifPresent(security -> {
+          acls.addAll(SharedPermissions.acls(security));
+          for (UserPlan user : of(plan)) {
+            user.acls().forEach(acl -> acls.add(ofUser.apply(user, acl)));
+          }
+        });
     return acls;
   }
 }

@@ -32,15 +32,14 @@ public record QuotaEntity(Map<String, String> names) {
     Map<String, String> names = new TreeMap<>();
     quota
         .user()
-        .ifPresent(
-            name ->
-                names.put(
-                    USER,
-                    users.stream()
-                        .filter(user -> user.name().equals(name))
-                        .map(UserPlan::principal)
-                        .findFirst()
-                        .orElse(name)));
+        .ifPresent(name ->
+            names.put(
+                USER,
+                users.stream()
+                    .filter(user -> user.name().equals(name))
+                    .map(UserPlan::principal)
+                    .findFirst()
+                    .orElse(name)));
     quota.clientId().ifPresent(id -> names.put(CLIENT_ID, id));
     quota.ip().ifPresent(address -> names.put(IP, address));
     return new QuotaEntity(names);

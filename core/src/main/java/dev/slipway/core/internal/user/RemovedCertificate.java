@@ -42,12 +42,11 @@ public record RemovedCertificate(String user, int caGeneration, Instant expiry) 
   public static Optional<RemovedCertificate> of(String word) {
     return Optional.of(WORD.matcher(word))
         .filter(Matcher::matches)
-        .map(
-            parts ->
-                new RemovedCertificate(
-                    parts.group(1),
-                    Integer.parseInt(parts.group(2)),
-                    Instant.ofEpochSecond(Long.parseLong(parts.group(3)))));
+        .map(parts ->
+            new RemovedCertificate(
+                parts.group(1),
+                Integer.parseInt(parts.group(2)),
+                Instant.ofEpochSecond(Long.parseLong(parts.group(3)))));
   }
 
   /** Returns the form in which the certificate is stored. */
@@ -103,11 +102,10 @@ public record RemovedCertificate(String user, int caGeneration, Instant expiry) 
     return Set.copyOf(
         latest(
             valid.stream()
-                .map(
-                    one ->
-                        kept.contains(one)
-                            ? one
-                            : new RemovedCertificate(ANY_USER, one.caGeneration, one.expiry))));
+                .map(one ->
+                    kept.contains(one)
+                        ? one
+                        : new RemovedCertificate(ANY_USER, one.caGeneration, one.expiry))));
   }
 
   /** Returns the last certificate of each user and CA, the one that expires last first. */

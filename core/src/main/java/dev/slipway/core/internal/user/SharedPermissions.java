@@ -48,10 +48,8 @@ public final class SharedPermissions {
         Stream.concat(
                 AclPlan.of(security).stream().filter(acl -> acl.user().equals(user)),
                 acls(security).stream())
-            .filter(
-                acl ->
-                    acl.resource().equals("GROUP")
-                        && Set.of("READ", "ALL").contains(acl.operation()))
+            .filter(acl ->
+                acl.resource().equals("GROUP") && Set.of("READ", "ALL").contains(acl.operation()))
             .sorted(
                 Comparator.comparing(
                         (AclPlan acl) -> !Set.of("*", "127.0.0.1").contains(acl.host()))
@@ -59,9 +57,8 @@ public final class SharedPermissions {
             .toList();
     return ofGroups.stream()
         .filter(acl -> !acl.isDenied())
-        .map(
-            acl ->
-                acl.isPrefix() ? acl.name() + suffix : acl.name().equals("*") ? suffix : acl.name())
+        .map(acl ->
+            acl.isPrefix() ? acl.name() + suffix : acl.name().equals("*") ? suffix : acl.name())
         .filter(group -> ofGroups.stream().noneMatch(acl -> denies(acl, group)))
         .findFirst();
   }
@@ -87,11 +84,10 @@ public final class SharedPermissions {
   public static Map<QuotaEntity, Map<String, Double>> quotas(SecurityPlan plan) {
     List<UserPlan> users = plan.allUsers();
     Map<QuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
-    users.forEach(
-        user ->
-            quotas.put(
-                new QuotaEntity(Map.of(QuotaEntity.USER, user.principal())),
-                new TreeMap<>(user.quotas())));
+    users.forEach(user ->
+        quotas.put(
+            new QuotaEntity(Map.of(QuotaEntity.USER, user.principal())),
+            new TreeMap<>(user.quotas())));
     for (QuotaSpec quota : plan.spec().quotas()) {
       Map<String, Double> limits =
           quotas.computeIfAbsent(QuotaEntity.of(quota, users), none -> new TreeMap<>());

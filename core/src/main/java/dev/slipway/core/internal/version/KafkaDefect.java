@@ -49,11 +49,8 @@ public enum KafkaDefect {
     Optional<Version> parsed = Version.of(version);
     KafkaRelease first = KafkaRelease.all().get(0);
     return parsed
-        .flatMap(
-            known ->
-                known.compareTo(first.version()) < 0
-                    ? Optional.of(first)
-                    : KafkaRelease.of(version))
+        .flatMap(known ->
+            known.compareTo(first.version()) < 0 ? Optional.of(first) : KafkaRelease.of(version))
         .map(release -> release.defects().get(id))
         .filter(fixed -> fixed.map(patch -> parsed.orElseThrow().compareTo(patch) < 0).orElse(true))
         .isPresent();

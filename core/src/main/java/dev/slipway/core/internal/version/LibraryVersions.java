@@ -37,12 +37,11 @@ public final class LibraryVersions {
   static List<String> warnings(ClassLoader loader) {
     List<String> warnings = new ArrayList<>();
     Artifact.read(loader, "org.apache.kafka:kafka-clients", "kafka/kafka-version.properties")
-        .flatMap(
-            clients ->
-                below(
-                    clients,
-                    clients.text().matches(".*-(ccs|ce)") ? MIN_CONFLUENT : MIN_CLIENTS,
-                    "upgrade it; injected clients and verify() fail with this version"))
+        .flatMap(clients ->
+            below(
+                clients,
+                clients.text().matches(".*-(ccs|ce)") ? MIN_CONFLUENT : MIN_CLIENTS,
+                "upgrade it; injected clients and verify() fail with this version"))
         .ifPresent(warnings::add);
     Artifact.withClass(loader, "org.slf4j", "slf4j-api", "org/slf4j/Logger.class")
         .flatMap(api -> below(api, MIN_SLF4J, "upgrade it").or(() -> ignoredProvider(api, loader)))
@@ -50,20 +49,18 @@ public final class LibraryVersions {
     Optional<Artifact> databind = jackson(loader, "databind", "databind/ObjectMapper");
     databind.flatMap(found -> below(found, MIN_JACKSON, JACKSON_BOM)).ifPresent(warnings::add);
     // jackson-databind needs at least its own version of the other parts.
-    databind.ifPresent(
-        found ->
-            Stream.of(
-                    jackson(loader, "core", "core/JsonFactory"),
-                    jackson(loader, "annotations", "annotation/JsonProperty"))
-                .flatMap(Optional::stream)
-                .flatMap(
-                    part ->
-                        below(
-                            part,
-                            found.version(),
-                            JACKSON_BOM + ", since jackson-databind has " + found.text())
-                            .stream())
-                .forEach(warnings::add));
+    databind.ifPresent(found ->
+        Stream.of(
+                jackson(loader, "core", "core/JsonFactory"),
+                jackson(loader, "annotations", "annotation/JsonProperty"))
+            .flatMap(Optional::stream)
+            .flatMap(part ->
+                below(
+                    part,
+                    found.version(),
+                    JACKSON_BOM + ", since jackson-databind has " + found.text())
+                    .stream())
+            .forEach(warnings::add));
     return warnings;
   }
 

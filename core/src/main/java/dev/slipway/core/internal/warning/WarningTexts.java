@@ -32,19 +32,18 @@ public final class WarningTexts {
           .add(warning);
     }
     List<String> texts = new ArrayList<>();
-    codes.forEach(
-        (code, groups) -> {
-          groups.values().stream().limit(MAX_PER_CODE).map(WarningTexts::text).forEach(texts::add);
-          int more = groups.values().stream().skip(MAX_PER_CODE).mapToInt(List::size).sum();
-          if (more > 0) {
-            texts.add(
-                "["
-                    + code.id()
-                    + "] and "
-                    + more
-                    + " more with this code; warnings() of the plan or diff returns all");
-          }
-        });
+    codes.forEach((code, groups) -> {
+      groups.values().stream().limit(MAX_PER_CODE).map(WarningTexts::text).forEach(texts::add);
+      int more = groups.values().stream().skip(MAX_PER_CODE).mapToInt(List::size).sum();
+      if (more > 0) {
+        texts.add(
+            "["
+                + code.id()
+                + "] and "
+                + more
+                + " more with this code; warnings() of the plan or diff returns all");
+      }
+    });
     return texts;
   }
 

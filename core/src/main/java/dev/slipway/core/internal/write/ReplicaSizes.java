@@ -51,11 +51,10 @@ public record ReplicaSizes(
       receivers.computeIfAbsent(move.name(), first -> new HashSet<>()).addAll(added);
     }
     Map<Integer, Long> bytes = new TreeMap<>();
-    receivers.forEach(
-        (name, brokers) -> {
-          long largest = largest(name);
-          brokers.forEach(broker -> bytes.merge(broker, largest - size(broker, name), Long::sum));
-        });
+    receivers.forEach((name, brokers) -> {
+      long largest = largest(name);
+      brokers.forEach(broker -> bytes.merge(broker, largest - size(broker, name), Long::sum));
+    });
     return bytes;
   }
 

@@ -53,11 +53,10 @@ public record Retentions(Collection<Map<String, SettingInForce>> brokers) {
    */
   public static Optional<String> settingOf(Subject subject, String path) {
     return OF_TOPICS.stream()
-        .filter(
-            name ->
-                subject instanceof Subject.Topic
-                    ? name.equals(path)
-                    : subject instanceof Subject.Settings && ofBrokers(name).equals(path))
+        .filter(name ->
+            subject instanceof Subject.Topic
+                ? name.equals(path)
+                : subject instanceof Subject.Settings && ofBrokers(name).equals(path))
         .findFirst();
   }
 
@@ -99,13 +98,12 @@ public record Retentions(Collection<Map<String, SettingInForce>> brokers) {
     return worst(
             running.get().brokers.stream()
                 .map(broker -> inherited(change.path(), inForce(broker)))
-                .map(
-                    value ->
-                        Delta.of(
-                            change.subject(),
-                            change.path(),
-                            change.before().orElse(value),
-                            change.after().orElse(value))))
+                .map(value ->
+                    Delta.of(
+                        change.subject(),
+                        change.path(),
+                        change.before().orElse(value),
+                        change.after().orElse(value))))
         .orElseThrow();
   }
 
@@ -119,23 +117,21 @@ public record Retentions(Collection<Map<String, SettingInForce>> brokers) {
     String name = ofBrokers(ofTopic);
     return worst(
             brokers.stream()
-                .map(
-                    broker -> {
-                      Optional<SettingInForce> present = Optional.ofNullable(broker.get(name));
-                      Map<String, String> after =
-                          present.filter(SettingInForce::changed).isPresent()
-                              ? inForce(broker)
-                              : SettingValues.with(
-                                  inForce(broker),
-                                  Map.of(
-                                      name,
-                                      value.or(() -> present.flatMap(SettingInForce::inFile))));
-                      return Delta.of(
-                          new Subject.Settings(),
-                          name,
-                          inherited(ofTopic, inForce(broker)),
-                          inherited(ofTopic, after));
-                    }))
+                .map(broker -> {
+                  Optional<SettingInForce> present = Optional.ofNullable(broker.get(name));
+                  Map<String, String> after =
+                      present.filter(SettingInForce::changed).isPresent()
+                          ? inForce(broker)
+                          : SettingValues.with(
+                              inForce(broker),
+                              Map.of(
+                                  name, value.or(() -> present.flatMap(SettingInForce::inFile))));
+                  return Delta.of(
+                      new Subject.Settings(),
+                      name,
+                      inherited(ofTopic, inForce(broker)),
+                      inherited(ofTopic, after));
+                }))
         .orElseThrow();
   }
 

@@ -15,17 +15,17 @@ class ExporterRulesTest {
     ExporterRules read =
         ExporterRules.parse(
             """
-        jmxUrl: service:jmx:rmi:///jndi/rmi://127.0.0.1:5555/jmxrmi
-        ssl: false
-        lowercaseOutputName: True
-        whitelistObjectNames: ["kafka.server:*"]
-        rules:
-          - pattern: kafka.server<type=(.+)><>Value
-            name: kafka_$1
-            type: gauge
-            value: 1
-            labels: {quantile: 0.5}
-        """);
+            jmxUrl: service:jmx:rmi:///jndi/rmi://127.0.0.1:5555/jmxrmi
+            ssl: false
+            lowercaseOutputName: True
+            whitelistObjectNames: ["kafka.server:*"]
+            rules:
+              - pattern: kafka.server<type=(.+)><>Value
+                name: kafka_$1
+                type: gauge
+                value: 1
+                labels: {quantile: 0.5}
+            """);
 
     assertThat(read)
         .isEqualTo(
@@ -62,21 +62,21 @@ class ExporterRulesTest {
       quoteCharacter = '"',
       textBlock =
           """
-      ""                                      | the text: nothing
-      /etc/rules.yml                          | the text: a single value
-      rule: []                                | rule: an unknown option
-      rules: {pattern: a}                     | rules: options (expected: a list)
-      rules: [{pattern: a}, {pattern: '(a'}]  | rules[1].pattern: (a (expected: a regular expression
-      rules: [{name: a}]                      | rules[0]: a name without a pattern
-      rules: [{pattern: a, help: b}]          | rules[0]: labels or help without a name
-      rules: [{pattern: a, type: SUMMARY}]    | rules[0].type: SUMMARY
-      rules: [{pattern: a, valueFactor: x}]   | rules[0].valueFactor: x (expected: a number)
-      rules: [{pattern: a, lables: {}}]       | rules[0].lables: an unknown option
-      includeObjectNames: [kafka]             | includeObjectNames: kafka (expected: the name of a bean
-      rules: [&a {<<: *a}]                    | line 1: an alias that contains itself
-      rules: [                                | line 1:
-      rules: [[[[[[[[[[[[]]]]]]]]]]]]         | line 1: more than 10 levels
-      """)
+          ""                                      | the text: nothing
+          /etc/rules.yml                          | the text: a single value
+          rule: []                                | rule: an unknown option
+          rules: {pattern: a}                     | rules: options (expected: a list)
+          rules: [{pattern: a}, {pattern: '(a'}]  | rules[1].pattern: (a (expected: a regular expression
+          rules: [{name: a}]                      | rules[0]: a name without a pattern
+          rules: [{pattern: a, help: b}]          | rules[0]: labels or help without a name
+          rules: [{pattern: a, type: SUMMARY}]    | rules[0].type: SUMMARY
+          rules: [{pattern: a, valueFactor: x}]   | rules[0].valueFactor: x (expected: a number)
+          rules: [{pattern: a, lables: {}}]       | rules[0].lables: an unknown option
+          includeObjectNames: [kafka]             | includeObjectNames: kafka (expected: the name of a bean
+          rules: [&a {<<: *a}]                    | line 1: an alias that contains itself
+          rules: [                                | line 1:
+          rules: [[[[[[[[[[[[]]]]]]]]]]]]         | line 1: more than 10 levels
+          """)
   void namesMistake(String text, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ExporterRules.parse(text))

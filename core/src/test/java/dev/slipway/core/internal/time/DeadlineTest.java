@@ -192,13 +192,12 @@ class DeadlineTest {
   void leavesTimeForLastRequest() {
     Deadline deadline = Timeout.exact(Duration.ofSeconds(1)).start(clock);
 
-    assertThatThrownBy(
-            () ->
-                deadline.retryRequest(
-                    () -> {
-                      throw new ExecutionException(new IOException(deadline.left().toString()));
-                    },
-                    IOException.class::isInstance))
+    assertThatThrownBy(() ->
+            deadline.retryRequest(
+                () -> {
+                  throw new ExecutionException(new IOException(deadline.left().toString()));
+                },
+                IOException.class::isInstance))
         .hasRootCauseMessage("PT0.3S");
   }
 

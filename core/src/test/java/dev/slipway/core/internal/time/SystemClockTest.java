@@ -15,11 +15,10 @@ class SystemClockTest {
     AtomicLong readings = new AtomicLong();
 
     double measured =
-        SystemClock.measure(
-            () -> {
-              long micros = readings.incrementAndGet();
-              return micros * 1_000 + micros / 3_000 * waitMillis * 1_000_000;
-            });
+        SystemClock.measure(() -> {
+          long micros = readings.incrementAndGet();
+          return micros * 1_000 + micros / 3_000 * waitMillis * 1_000_000;
+        });
 
     assertThat(measured).isCloseTo(slowdown, withinPercentage(10));
   }

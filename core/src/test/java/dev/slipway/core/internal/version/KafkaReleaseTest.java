@@ -18,9 +18,8 @@ class KafkaReleaseTest {
       assertThat(KafkaRelease.ofLevel(release.firstLevel())).contains(release);
       assertThat(KafkaRelease.ofLevel(release.lastLevel())).contains(release);
       assertThat(release.features())
-          .allMatch(
-              feature ->
-                  KafkaRelease.ofLevel(feature.metadataLevel()).equals(Optional.of(release)));
+          .allMatch(feature ->
+              KafkaRelease.ofLevel(feature.metadataLevel()).equals(Optional.of(release)));
       release.image().ifPresent(tag -> assertThat(KafkaRelease.of(tag)).contains(release));
       next = release.lastLevel() + 1;
     }
@@ -49,10 +48,9 @@ class KafkaReleaseTest {
     assertThat(KafkaRelease.all())
         .filteredOn(release -> release.bundle().isPresent())
         .isNotEmpty()
-        .allSatisfy(
-            release ->
-                assertThat(release.image())
-                    .contains(SettingsCatalog.kafkaBroker(release.name()).version()));
+        .allSatisfy(release ->
+            assertThat(release.image())
+                .contains(SettingsCatalog.kafkaBroker(release.name()).version()));
   }
 
   @ParameterizedTest

@@ -54,11 +54,10 @@ class WarningLogTest {
   @Test
   void hidesValueOfUnknownSetting() {
     log.log(
-        plan(
-            kafka ->
-                kafka
-                    .setting("basic.auth.user.info", "ann:hunter2")
-                    .setting("ssl.key.pass", "hunter2")));
+        plan(kafka ->
+            kafka
+                .setting("basic.auth.user.info", "ann:hunter2")
+                .setting("ssl.key.pass", "hunter2")));
 
     assertThat(messages).hasSizeGreaterThan(1).noneMatch(message -> message.contains("hunter2"));
   }
@@ -73,12 +72,11 @@ class WarningLogTest {
   @Test
   void mergesSameWarningOfManyTopics() {
     log.log(
-        plan(
-            kafka -> {
-              IntStream.range(0, 2_000)
-                  .forEach(i -> kafka.topic("t" + i, t -> t.setting("retension.ms", "" + i)));
-              kafka.topic("last", topic -> topic.setting("cleanup.polcy", "compact"));
-            }));
+        plan(kafka -> {
+          IntStream.range(0, 2_000)
+              .forEach(i -> kafka.topic("t" + i, t -> t.setting("retension.ms", "" + i)));
+          kafka.topic("last", topic -> topic.setting("cleanup.polcy", "compact"));
+        }));
 
     assertThat(messages).hasSize(2);
     assertThat(messages.get(0))
@@ -90,11 +88,10 @@ class WarningLogTest {
   @Test
   void limitsWarningsOfOneCodeWithoutHidingOthers() {
     log.log(
-        plan(
-            kafka -> {
-              IntStream.range(0, 100).forEach(i -> kafka.setting("vendor.option" + i, "1"));
-              kafka.image("registry.example.com/kafka");
-            }));
+        plan(kafka -> {
+          IntStream.range(0, 100).forEach(i -> kafka.setting("vendor.option" + i, "1"));
+          kafka.image("registry.example.com/kafka");
+        }));
 
     assertThat(messages)
         .hasSize(22)

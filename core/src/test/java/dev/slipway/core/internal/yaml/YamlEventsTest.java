@@ -17,15 +17,15 @@ class YamlEventsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      a:→b                              ; a,b
-      a:→¶  b:→→c→¶→                    ; a,b,c
-      🚀: "b→c"→# it's¶d:→'→'→          ; 🚀,b→c,d,→
-      a:→b→c                            ; a,b→c
-      a: &x→!!str→b¶→¶→# c¶d: e         ; a,b,d,e
-      {¶→"a": {¶→→"b":→1¶→}¶}           ; a,b,1
-      a: |→# c¶  b:→c¶  →d→¶e:→f        ; a,b:→c¶→d→¶,e,f
-      a: |¶  →b¶  c:→d                  ; a,→b¶c:→d
-      """)
+          a:→b                              ; a,b
+          a:→¶  b:→→c→¶→                    ; a,b,c
+          🚀: "b→c"→# it's¶d:→'→'→          ; 🚀,b→c,d,→
+          a:→b→c                            ; a,b→c
+          a: &x→!!str→b¶→¶→# c¶d: e         ; a,b,d,e
+          {¶→"a": {¶→→"b":→1¶→}¶}           ; a,b,1
+          a: |→# c¶  b:→c¶  →d→¶e:→f        ; a,b:→c¶→d→¶,e,f
+          a: |¶  →b¶  c:→d                  ; a,→b¶c:→d
+          """)
   void acceptsTabsBetweenTokensAndKeepsThoseOfValues(String text, String values) {
     for (String lineBreak : List.of("\n", "\r\n")) {
       assertThat(values(text.replace('→', '\t').replace("¶", lineBreak)))
@@ -60,12 +60,11 @@ class YamlEventsTest {
   private static String values(String text) {
     List<String> values = new ArrayList<>();
     new YamlEvents(text)
-        .forEachRemaining(
-            event -> {
-              if (event instanceof ScalarEvent scalar) {
-                values.add(scalar.getValue());
-              }
-            });
+        .forEachRemaining(event -> {
+          if (event instanceof ScalarEvent scalar) {
+            values.add(scalar.getValue());
+          }
+        });
     return String.join(",", values);
   }
 }

@@ -31,26 +31,24 @@ final class BypassedPorts {
 
   static Stream<MeshFinding> findings(WorkloadPlan workload, List<Pod> pods) {
     return pods.stream()
-        .flatMap(
-            pod -> {
-              List<Integer> bypassed =
-                  workload.ports().stream()
-                      .map(PortPlan::number)
-                      .filter(port -> isBypassed(String.valueOf(port), pod))
-                      .toList();
-              return bypassed.isEmpty() ? Stream.of() : Stream.of(finding(workload, pod, bypassed));
-            });
+        .flatMap(pod -> {
+          List<Integer> bypassed =
+              workload.ports().stream()
+                  .map(PortPlan::number)
+                  .filter(port -> isBypassed(String.valueOf(port), pod))
+                  .toList();
+          return bypassed.isEmpty() ? Stream.of() : Stream.of(finding(workload, pod, bypassed));
+        });
   }
 
   private static boolean isBypassed(String port, Pod pod) {
     return pod.getSpec().getInitContainers().stream()
         .filter(container -> REDIRECTING.contains(container.getName()))
-        .anyMatch(
-            container ->
-                ports(container, EXCLUDED).filter(excluded -> excluded.contains(port)).isPresent()
-                    || ports(container, INCLUDED)
-                        .filter(included -> !included.contains("*") && !included.contains(port))
-                        .isPresent());
+        .anyMatch(container ->
+            ports(container, EXCLUDED).filter(excluded -> excluded.contains(port)).isPresent()
+                || ports(container, INCLUDED)
+                    .filter(included -> !included.contains("*") && !included.contains(port))
+                    .isPresent());
   }
 
   private static Optional<List<String>> ports(Container container, String option) {

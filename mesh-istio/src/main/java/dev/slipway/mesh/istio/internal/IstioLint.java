@@ -62,11 +62,10 @@ final class IstioLint {
       checkBypasses(workload);
     }
     RenderedObjects.all(objects, Namespace.class)
-        .forEach(
-            namespace ->
-                checkInjectionLabels(
-                    RenderedObjects.named(namespace),
-                    Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of())));
+        .forEach(namespace ->
+            checkInjectionLabels(
+                RenderedObjects.named(namespace),
+                Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of())));
     workloads.forEach(workload -> checkInjectionLabels(workload.named(), workload.labels()));
     return Stream.concat(findings.stream(), MeshLint.findings(context, objects, openings));
   }
@@ -109,11 +108,10 @@ final class IstioLint {
   /** Returns the ports for external clients that all of these workloads have in common. */
   private List<Integer> permissive(List<RenderedWorkload> of) {
     return of.stream()
-        .map(
-            workload ->
-                MeshLint.member(workload, context)
-                    .map(context.plan()::permissivePorts)
-                    .orElse(List.of()))
+        .map(workload ->
+            MeshLint.member(workload, context)
+                .map(context.plan()::permissivePorts)
+                .orElse(List.of()))
         .reduce((some, others) -> some.stream().filter(others::contains).toList())
         .orElse(List.of());
   }
@@ -187,9 +185,8 @@ final class IstioLint {
             .toList();
     checkMode(place + "mtls", encryption.spec.getMtls(), false);
     new TreeMap<>(encryption.ports())
-        .forEach(
-            (port, mtls) ->
-                checkMode(place + "portLevelMtls[" + port + "]", mtls, open.contains(port)));
+        .forEach((port, mtls) ->
+            checkMode(place + "portLevelMtls[" + port + "]", mtls, open.contains(port)));
   }
 
   private void checkMode(String place, @Nullable PeerAuthenticationMutualTLS mtls, boolean open) {
@@ -255,12 +252,11 @@ final class IstioLint {
                 IstioLabels.INJECTION + "=enabled",
                 IstioLabels.REVISION + "=",
                 IstioLabels.DATA_PLANE + "=" + IstioLabels.AMBIENT)
-            .filter(
-                way -> {
-                  String[] parts = way.split("=", -1);
-                  String value = labels.get(parts[0]);
-                  return value != null && (parts[1].isEmpty() || parts[1].equals(value));
-                })
+            .filter(way -> {
+              String[] parts = way.split("=", -1);
+              String value = labels.get(parts[0]);
+              return value != null && (parts[1].isEmpty() || parts[1].equals(value));
+            })
             .map(way -> way.split("=", -1)[0])
             .toList();
     if (ways.size() > 1) {

@@ -38,13 +38,11 @@ final class IstioResources {
   /** Returns all kinds that can be rendered, in every version. */
   static Stream<ServedKind> all() {
     return Stream.of(PEER_AUTHENTICATION, AUTHORIZATION_POLICY, SIDECAR)
-        .flatMap(
-            kind ->
-                Stream.of(STABLE, BETA)
-                    .map(
-                        version ->
-                            new ServedKind(
-                                (kind.equals(SIDECAR) ? NETWORKING : SECURITY) + version, kind)));
+        .flatMap(kind ->
+            Stream.of(STABLE, BETA)
+                .map(version ->
+                    new ServedKind(
+                        (kind.equals(SIDECAR) ? NETWORKING : SECURITY) + version, kind)));
   }
 
   /** Returns the kinds that are rendered for this mesh, in every version. */

@@ -34,10 +34,8 @@ final class IstioRevisions {
         .flatMap(seen -> seen.value().stream())
         .flatMap(List::stream)
         .filter(labels -> labels.containsKey(TAG))
-        .forEach(
-            labels ->
-                tags.putIfAbsent(
-                    labels.get(TAG), labels.getOrDefault(IstioLabels.REVISION, DEFAULT)));
+        .forEach(labels ->
+            tags.putIfAbsent(labels.get(TAG), labels.getOrDefault(IstioLabels.REVISION, DEFAULT)));
   }
 
   /** Returns the revision for a tag, or the given value if it is not a tag. */

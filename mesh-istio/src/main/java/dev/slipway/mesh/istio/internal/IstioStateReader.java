@@ -42,27 +42,25 @@ final class IstioStateReader {
         controlPlanes(),
         injectors(),
         tags(),
-        !Visible.of(
-                () ->
-                    client
-                        .apps()
-                        .daemonSets()
-                        .inNamespace(mesh.controlPlane())
-                        .withName(NODE_PROXY)
-                        .get())
+        !Visible.of(() ->
+                client
+                    .apps()
+                    .daemonSets()
+                    .inNamespace(mesh.controlPlane())
+                    .withName(NODE_PROXY)
+                    .get())
             .isAbsent(),
         ExistingNamespaces.read(context, client, IstioStateReader::labels));
   }
 
   private Visible<List<IstioState.ControlPlane>> controlPlanes() {
-    return items(
-            () ->
-                client
-                    .apps()
-                    .deployments()
-                    .inNamespace(mesh.controlPlane())
-                    .withLabel(APP, CONTROL_PLANE)
-                    .list())
+    return items(() ->
+            client
+                .apps()
+                .deployments()
+                .inNamespace(mesh.controlPlane())
+                .withLabel(APP, CONTROL_PLANE)
+                .list())
         .map(found -> found.stream().map(IstioStateReader::controlPlane).toList());
   }
 
@@ -83,12 +81,11 @@ final class IstioStateReader {
 
   private Visible<List<Map<String, String>>> injectors() {
     return items(() -> client.admissionRegistration().v1().mutatingWebhookConfigurations().list())
-        .map(
-            found ->
-                found.stream()
-                    .filter(IstioStateReader::injectsPods)
-                    .map(IstioStateReader::labels)
-                    .toList());
+        .map(found ->
+            found.stream()
+                .filter(IstioStateReader::injectsPods)
+                .map(IstioStateReader::labels)
+                .toList());
   }
 
   /**
@@ -99,13 +96,8 @@ final class IstioStateReader {
    *     stable revision labels</a>
    */
   private Visible<List<Map<String, String>>> tags() {
-    return items(
-            () ->
-                client
-                    .services()
-                    .inNamespace(mesh.controlPlane())
-                    .withLabel(IstioRevisions.TAG)
-                    .list())
+    return items(() ->
+            client.services().inNamespace(mesh.controlPlane()).withLabel(IstioRevisions.TAG).list())
         .map(found -> found.stream().map(IstioStateReader::labels).toList());
   }
 

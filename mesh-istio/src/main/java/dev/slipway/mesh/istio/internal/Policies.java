@@ -108,24 +108,23 @@ final class Policies {
         .forEach(role -> namespaces.put(context.namespace(role), role));
     boolean shared = context.plan().spec().namespaces().existing();
     return namespaces.values().stream()
-        .flatMap(
-            role -> {
-              AuthorizationPolicyBuilder denyAll = new AuthorizationPolicyBuilder();
-              if (shared) {
-                denyAll.withSelector(
-                    new WorkloadSelector(Map.of(Labels.CLUSTER, context.plan().name())));
-              }
-              HasMetadata deny =
-                  kinds.authorizationPolicy(
-                      context.metadata(role, context.plan().name() + "-deny-all"), denyAll.build());
-              return shared
-                  ? Stream.of(deny)
-                  : Stream.of(
-                      deny,
-                      kinds.peerAuthentication(
-                          context.metadata(role, context.plan().name() + "-strict"),
-                          new PeerAuthenticationBuilder().withMtls(strict()).build()));
-            });
+        .flatMap(role -> {
+          AuthorizationPolicyBuilder denyAll = new AuthorizationPolicyBuilder();
+          if (shared) {
+            denyAll.withSelector(
+                new WorkloadSelector(Map.of(Labels.CLUSTER, context.plan().name())));
+          }
+          HasMetadata deny =
+              kinds.authorizationPolicy(
+                  context.metadata(role, context.plan().name() + "-deny-all"), denyAll.build());
+          return shared
+              ? Stream.of(deny)
+              : Stream.of(
+                  deny,
+                  kinds.peerAuthentication(
+                      context.metadata(role, context.plan().name() + "-strict"),
+                      new PeerAuthenticationBuilder().withMtls(strict()).build()));
+        });
   }
 
   /**
@@ -137,11 +136,10 @@ final class Policies {
     context
         .plan()
         .permissivePorts(member)
-        .forEach(
-            port ->
-                open.put(
-                    port.toString(),
-                    new PeerAuthenticationMutualTLS(PeerAuthenticationMutualTLSMode.PERMISSIVE)));
+        .forEach(port ->
+            open.put(
+                port.toString(),
+                new PeerAuthenticationMutualTLS(PeerAuthenticationMutualTLSMode.PERMISSIVE)));
     return new PeerAuthenticationBuilder()
         .withSelector(new WorkloadSelector(context.selector(member)))
         .withMtls(strict())
@@ -186,9 +184,8 @@ final class Policies {
     return new SourceBuilder()
         .withPrincipals(
             accounts.stream()
-                .map(
-                    account ->
-                        mesh.trustDomain() + "/ns/" + account.namespace() + "/sa/" + account.name())
+                .map(account ->
+                    mesh.trustDomain() + "/ns/" + account.namespace() + "/sa/" + account.name())
                 .toList())
         .build();
   }
@@ -217,13 +214,12 @@ final class Policies {
   private static List<String> callees(WorkloadPlan workload, RenderContext context) {
     return context.plan().traffic().stream()
         .filter(edge -> edge.from() instanceof Party.Nodes nodes && nodes.role() == workload.role())
-        .map(
-            edge ->
-                edge.to() instanceof Party.Nodes callee
-                    ? context.namespace(callee.role())
-                        + "/"
-                        + service(context.plan().workload(callee.role()).orElseThrow())
-                    : ANYWHERE)
+        .map(edge ->
+            edge.to() instanceof Party.Nodes callee
+                ? context.namespace(callee.role())
+                    + "/"
+                    + service(context.plan().workload(callee.role()).orElseThrow())
+                : ANYWHERE)
         .distinct()
         .sorted()
         .toList();

@@ -58,17 +58,16 @@ final class Preflight {
   static Stream<MeshFinding> outsideAmbient(List<ObservedPod> pods) {
     return pods.stream()
         .filter(pod -> !"enabled".equals(pod.annotations().get(IstioLabels.REDIRECTION)))
-        .map(
-            pod ->
-                error(
-                    MeshCode.NOT_INJECTED,
-                    "Pod " + pod.name(),
-                    "its traffic is not redirected",
-                    "The pod is outside the ambient mesh. Istio's CNI plugin has not set the annotation "
-                        + IstioLabels.REDIRECTION
-                        + "=enabled.",
-                    "check that the plugin runs on the pod's node."
-                        + " A pod without a persistent volume loses its data in a restart; if that is acceptable, restart the pod"));
+        .map(pod ->
+            error(
+                MeshCode.NOT_INJECTED,
+                "Pod " + pod.name(),
+                "its traffic is not redirected",
+                "The pod is outside the ambient mesh. Istio's CNI plugin has not set the annotation "
+                    + IstioLabels.REDIRECTION
+                    + "=enabled.",
+                "check that the plugin runs on the pod's node."
+                    + " A pod without a persistent volume loses its data in a restart; if that is acceptable, restart the pod"));
   }
 
   private void reportMissingMesh() {
@@ -171,10 +170,9 @@ final class Preflight {
 
   private boolean matchesRevision(Map<String, String> labels) {
     return mesh.revision()
-        .map(
-            revision ->
-                revision.equals(labels.get(IstioLabels.REVISION))
-                    || revision.equals(labels.get(IstioRevisions.TAG)))
+        .map(revision ->
+            revision.equals(labels.get(IstioLabels.REVISION))
+                || revision.equals(labels.get(IstioRevisions.TAG)))
         .orElseGet(() -> isDefault(labels) || allNamespacesHaveRevision());
   }
 
@@ -201,25 +199,24 @@ final class Preflight {
   private void checkKinds() {
     IstioResources.neededBy(mesh)
         .collect(Collectors.groupingBy(ServedKind::kind, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (kind, versions) -> {
-              if (versions.stream().noneMatch(observed.servedKinds()::contains)) {
-                findings.add(
-                    error(
-                        MeshCode.KIND_MISSING,
-                        "API server",
-                        kind + " is not served",
-                        "Istio's custom resource "
-                            + kind
-                            + " is not installed. Slipway needs the API version "
-                            + versions.stream()
-                                .map(ServedKind::apiVersion)
-                                .sorted()
-                                .collect(Collectors.joining(" or "))
-                            + ".",
-                        "install Istio, or its custom resource definitions"));
-              }
-            });
+        .forEach((kind, versions) -> {
+          if (versions.stream().noneMatch(observed.servedKinds()::contains)) {
+            findings.add(
+                error(
+                    MeshCode.KIND_MISSING,
+                    "API server",
+                    kind + " is not served",
+                    "Istio's custom resource "
+                        + kind
+                        + " is not installed. Slipway needs the API version "
+                        + versions.stream()
+                            .map(ServedKind::apiVersion)
+                            .sorted()
+                            .collect(Collectors.joining(" or "))
+                        + ".",
+                    "install Istio, or its custom resource definitions"));
+          }
+        });
   }
 
   private void checkNamespace(String name, Map<String, String> labels) {

@@ -47,14 +47,13 @@ class BypassedPortsTest {
   void findsExcludedAndNotIncludedPorts() {
     assertThat(findings("*", "15090,15021,2181"))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.code()).isEqualTo(MeshCode.EXCLUDED_PORT);
-              assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-              assertThat(finding.value()).isEqualTo("ports [2181] bypass the sidecar");
-              assertThat(finding.fix())
-                  .contains("kubectl rollout restart statefulset -n kafka kafka-zookeeper");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.code()).isEqualTo(MeshCode.EXCLUDED_PORT);
+          assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+          assertThat(finding.value()).isEqualTo("ports [2181] bypass the sidecar");
+          assertThat(finding.fix())
+              .contains("kubectl rollout restart statefulset -n kafka kafka-zookeeper");
+        });
     assertThat(findings("80, 8080", "15090")).hasSize(1);
   }
 

@@ -141,11 +141,10 @@ class PreflightTest {
                 istio().revision("canary"),
                 revisions("canary", Visible.there(List.of(INJECTOR)), NO_TAGS)))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.code()).isEqualTo(MeshCode.WEBHOOK_MISSING);
-              assertThat(finding.fix()).endsWith("the installed revisions are default");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.code()).isEqualTo(MeshCode.WEBHOOK_MISSING);
+          assertThat(finding.fix()).endsWith("the installed revisions are default");
+        });
   }
 
   private static IstioState revisions(
@@ -172,14 +171,13 @@ class PreflightTest {
         .isEmpty();
     assertThat(Preflight.findings(tagged, revisions("1-31", injectors, NO_TAGS)))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.code()).isEqualTo(MeshCode.MESH_MISSING);
-              assertThat(finding.value())
-                  .isEqualTo(
-                      "no control plane of revision 1-30, to which tag stable points, in namespace"
-                          + " istio-system");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.code()).isEqualTo(MeshCode.MESH_MISSING);
+          assertThat(finding.value())
+              .isEqualTo(
+                  "no control plane of revision 1-30, to which tag stable points, in namespace"
+                      + " istio-system");
+        });
     assertThat(codes(tagged, revisions("1-30", Visible.there(List.of(INJECTOR)), NO_TAGS)))
         .containsExactly(MeshCode.MESH_MISSING);
   }

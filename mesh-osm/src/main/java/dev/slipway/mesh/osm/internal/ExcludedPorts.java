@@ -51,11 +51,10 @@ final class ExcludedPorts {
     }
     Map<Party.Member, Set<Integer>> ports = ports();
     Set<Integer> ofMembers = new TreeSet<>();
-    ports.forEach(
-        (member, its) -> {
-          its.removeAll(plan.excludedPorts(member));
-          ofMembers.addAll(its);
-        });
+    ports.forEach((member, its) -> {
+      its.removeAll(plan.excludedPorts(member));
+      ofMembers.addAll(its);
+    });
     ofMembers.retainAll(excluded);
     if (!ofMembers.isEmpty()) {
       findings.add(

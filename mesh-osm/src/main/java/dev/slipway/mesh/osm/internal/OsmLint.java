@@ -86,10 +86,9 @@ final class OsmLint {
     }
     List<RenderedWorkload> destinations =
         RenderedWorkload.all(objects).stream()
-            .filter(
-                workload ->
-                    workload.namespace().equals(spec.destination().namespace())
-                        && workload.account().equals(spec.destination().name()))
+            .filter(workload ->
+                workload.namespace().equals(spec.destination().namespace())
+                    && workload.account().equals(spec.destination().name()))
             .toList();
     List<Opening> openings = new ArrayList<>();
     for (TrafficTarget.Rule rule : spec.rules()) {
@@ -134,37 +133,35 @@ final class OsmLint {
 
   private Optional<SmiTcpRoute> route(TrafficTarget.Rule rule, String namespace) {
     return RenderedObjects.all(objects, SmiTcpRoute.class).stream()
-        .filter(
-            route ->
-                route.getMetadata().getName().equals(rule.name())
-                    && route.getMetadata().getNamespace().equals(namespace))
+        .filter(route ->
+            route.getMetadata().getName().equals(rule.name())
+                && route.getMetadata().getNamespace().equals(namespace))
         .findFirst();
   }
 
   private void checkProbes(RenderedWorkload workload) {
     workload
         .networkProbed()
-        .forEach(
-            (kind, containers) -> {
-              if (containers.size() > 1) {
-                findings.add(
-                    error(
-                        MeshCode.PROBE_TWICE,
-                        workload.named(),
-                        kind
-                            + " probes of "
-                            + containers.stream().map(Container::getName).sorted().toList(),
-                        "The containers "
-                            + containers.stream()
-                                .map(Container::getName)
-                                .sorted()
-                                .collect(Collectors.joining(", "))
-                            + " each have a "
-                            + kind
-                            + " probe over the network. The mesh redirects all these probes to the last container.",
-                        "use exec probes in all containers but one"));
-              }
-            });
+        .forEach((kind, containers) -> {
+          if (containers.size() > 1) {
+            findings.add(
+                error(
+                    MeshCode.PROBE_TWICE,
+                    workload.named(),
+                    kind
+                        + " probes of "
+                        + containers.stream().map(Container::getName).sorted().toList(),
+                    "The containers "
+                        + containers.stream()
+                            .map(Container::getName)
+                            .sorted()
+                            .collect(Collectors.joining(", "))
+                        + " each have a "
+                        + kind
+                        + " probe over the network. The mesh redirects all these probes to the last container.",
+                    "use exec probes in all containers but one"));
+          }
+        });
     for (Container container : workload.pod().getContainers()) {
       Stream.of(
               container.getLivenessProbe(),
@@ -172,15 +169,14 @@ final class OsmLint {
               container.getStartupProbe())
           .filter(Objects::nonNull)
           .filter(probe -> probe.getGrpc() != null)
-          .forEach(
-              probe ->
-                  findings.add(
-                      error(
-                          MeshCode.PROBE_UNHANDLED,
-                          workload.named() + "[" + container.getName() + "]",
-                          "a gRPC probe",
-                          "The container has a gRPC probe, which fails because the mesh rewrites only HTTP and TCP probes.",
-                          "use an exec probe")));
+          .forEach(probe ->
+              findings.add(
+                  error(
+                      MeshCode.PROBE_UNHANDLED,
+                      workload.named() + "[" + container.getName() + "]",
+                      "a gRPC probe",
+                      "The container has a gRPC probe, which fails because the mesh rewrites only HTTP and TCP probes.",
+                      "use an exec probe")));
     }
   }
 

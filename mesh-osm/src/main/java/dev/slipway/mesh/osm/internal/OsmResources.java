@@ -22,9 +22,8 @@ final class OsmResources {
    */
   static void acceptAlphaVersions() {
     Stream.of(SmiTcpRoute.class, TrafficTarget.class)
-        .forEach(
-            kind ->
-                UnstableVersions.accept(HasMetadata.getPlural(kind), HasMetadata.getVersion(kind)));
+        .forEach(kind ->
+            UnstableVersions.accept(HasMetadata.getPlural(kind), HasMetadata.getVersion(kind)));
     Stream.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM)
         .forEach(
             mesh -> UnstableVersions.accept("meshconfigs", OsmLabels.of(mesh).configVersion()));

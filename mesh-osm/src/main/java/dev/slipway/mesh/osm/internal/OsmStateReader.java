@@ -106,29 +106,26 @@ final class OsmStateReader {
   }
 
   private Visible<String> version() {
-    return Visible.of(
-            () ->
-                client
-                    .apps()
-                    .deployments()
-                    .inNamespace(mesh.controlPlane())
-                    .withName(metadata.controller())
-                    .get())
-        .map(
-            deployment ->
-                Objects.requireNonNullElse(
-                        deployment.getMetadata().getLabels(), Map.<String, String>of())
-                    .getOrDefault(VERSION, ""));
+    return Visible.of(() ->
+            client
+                .apps()
+                .deployments()
+                .inNamespace(mesh.controlPlane())
+                .withName(metadata.controller())
+                .get())
+        .map(deployment ->
+            Objects.requireNonNullElse(
+                    deployment.getMetadata().getLabels(), Map.<String, String>of())
+                .getOrDefault(VERSION, ""));
   }
 
   private Visible<Boolean> injects() {
     return Visible.of(
             () -> client.admissionRegistration().v1().mutatingWebhookConfigurations().list())
-        .map(
-            list ->
-                list.getItems().stream()
-                    .flatMap(configuration -> configuration.getWebhooks().stream())
-                    .anyMatch(this::injectsPods));
+        .map(list ->
+            list.getItems().stream()
+                .flatMap(configuration -> configuration.getWebhooks().stream())
+                .anyMatch(this::injectsPods));
   }
 
   private boolean injectsPods(MutatingWebhook webhook) {

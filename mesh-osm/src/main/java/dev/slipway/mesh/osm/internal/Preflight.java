@@ -94,31 +94,29 @@ final class Preflight {
     observed
         .version()
         .value()
-        .ifPresent(
-            version -> {
-              Matcher form = VERSION.matcher(version);
-              if (!form.matches()) {
-                findings.add(
-                    warning(
-                        MeshCode.MESH_VERSION,
-                        "Deployment " + mesh.controlPlane() + "/" + metadata.controller(),
-                        "version '" + version + "'",
-                        "Slipway can't read the version '"
-                            + version
-                            + "'. StatefulSets need Open Service Mesh 1.2 or later.",
-                        "check that the installed version is 1.2 or later"));
-              } else if (Integer.parseInt(form.group(1)) == 0
-                  || (Integer.parseInt(form.group(1)) == 1
-                      && Integer.parseInt(form.group(2)) < 2)) {
-                findings.add(
-                    error(
-                        MeshCode.MESH_VERSION,
-                        "Deployment " + mesh.controlPlane() + "/" + metadata.controller(),
-                        "version " + version,
-                        "1.2 or later, the first whose sidecars support StatefulSets",
-                        "upgrade the mesh"));
-              }
-            });
+        .ifPresent(version -> {
+          Matcher form = VERSION.matcher(version);
+          if (!form.matches()) {
+            findings.add(
+                warning(
+                    MeshCode.MESH_VERSION,
+                    "Deployment " + mesh.controlPlane() + "/" + metadata.controller(),
+                    "version '" + version + "'",
+                    "Slipway can't read the version '"
+                        + version
+                        + "'. StatefulSets need Open Service Mesh 1.2 or later.",
+                    "check that the installed version is 1.2 or later"));
+          } else if (Integer.parseInt(form.group(1)) == 0
+              || (Integer.parseInt(form.group(1)) == 1 && Integer.parseInt(form.group(2)) < 2)) {
+            findings.add(
+                error(
+                    MeshCode.MESH_VERSION,
+                    "Deployment " + mesh.controlPlane() + "/" + metadata.controller(),
+                    "version " + version,
+                    "1.2 or later, the first whose sidecars support StatefulSets",
+                    "upgrade the mesh"));
+          }
+        });
   }
 
   private void checkWebhook() {
@@ -141,32 +139,31 @@ final class Preflight {
     observed
         .config()
         .value()
-        .ifPresent(
-            config -> {
-              String expected = OsmLabels.written(mesh.localProxyMode());
-              String mode =
-                  config.localProxyMode().isEmpty()
-                      ? OsmLabels.written(LocalProxyMode.LOCALHOST)
-                      : config.localProxyMode();
-              if (!mode.equals(expected)) {
-                reportConfig(
-                    "sidecar.localProxyMode",
-                    config.localProxyMode().isEmpty() ? "unspecified, so " + mode : mode,
-                    expected + ", the cluster's localProxyMode(...)");
-              }
-              if (config.permissive()) {
-                reportConfig(
-                    "traffic.enablePermissiveTrafficPolicyMode",
-                    "true",
-                    "Permissive mode is on, so the mesh enforces no traffic policy. The value must be false.");
-              }
-              if (config.egress()) {
-                reportConfig(
-                    "traffic.enableEgress",
-                    "true",
-                    "Egress is on, so pods reach addresses unknown to the mesh without mTLS. The value must be false.");
-              }
-            });
+        .ifPresent(config -> {
+          String expected = OsmLabels.written(mesh.localProxyMode());
+          String mode =
+              config.localProxyMode().isEmpty()
+                  ? OsmLabels.written(LocalProxyMode.LOCALHOST)
+                  : config.localProxyMode();
+          if (!mode.equals(expected)) {
+            reportConfig(
+                "sidecar.localProxyMode",
+                config.localProxyMode().isEmpty() ? "unspecified, so " + mode : mode,
+                expected + ", the cluster's localProxyMode(...)");
+          }
+          if (config.permissive()) {
+            reportConfig(
+                "traffic.enablePermissiveTrafficPolicyMode",
+                "true",
+                "Permissive mode is on, so the mesh enforces no traffic policy. The value must be false.");
+          }
+          if (config.egress()) {
+            reportConfig(
+                "traffic.enableEgress",
+                "true",
+                "Egress is on, so pods reach addresses unknown to the mesh without mTLS. The value must be false.");
+          }
+        });
   }
 
   private void reportConfig(String field, String value, String expectation) {
@@ -196,62 +193,61 @@ final class Preflight {
   private void checkNamespaces() {
     observed
         .namespaces()
-        .forEach(
-            (name, marked) -> {
-              String watching = marked.labels().getOrDefault(metadata.monitoredBy(), "no mesh");
-              String place = "Namespace " + name;
-              String add = "run '" + metadata.command() + " namespace add " + name + "'";
-              if (!watching.equals(mesh.name())) {
-                findings.add(
-                    error(
-                        MeshCode.NAMESPACE_OUTSIDE,
-                        place,
-                        "monitored by " + watching,
-                        "label " + metadata.monitoredBy() + "=" + mesh.name(),
-                        add));
-              } else if (neverInjected().contains(name)) {
-                findings.add(
-                    error(
-                        MeshCode.NAMESPACE_OUTSIDE,
-                        place,
-                        "sidecars are never injected",
-                        "The mesh never injects sidecars into pods of this namespace.",
-                        "choose another namespace"));
-              } else if (ignoring(marked.labels()).isPresent()) {
-                findings.add(
-                    error(
-                        MeshCode.NAMESPACE_OUTSIDE,
-                        place,
-                        "label " + ignoring(marked.labels()).get(),
-                        "The mesh ignores this namespace because of the label "
-                            + ignoring(marked.labels()).get()
-                            + ".",
-                        "remove the label"));
-              } else if (!INJECTED.contains(
-                  marked
-                      .annotations()
-                      .getOrDefault(metadata.injection(), "disabled")
-                      .toLowerCase(Locale.ROOT))) {
-                findings.add(
-                    error(
-                        MeshCode.NAMESPACE_OUTSIDE,
-                        place,
-                        "no sidecars are injected",
-                        "annotation " + metadata.injection() + "=enabled",
-                        add));
-              }
-              if (marked.annotations().getOrDefault(metadata.metrics(), "").equals("enabled")) {
-                findings.add(
-                    warning(
-                        MeshCode.METRICS_ANNOTATION,
-                        place,
-                        "annotation " + metadata.metrics() + "=enabled",
-                        "The namespace has the annotation "
-                            + metadata.metrics()
-                            + "=enabled, so the mesh overwrites prometheus.io/port and prometheus.io/path of every pod.",
-                        "configure scrapers to find the metrics by Service, not by annotation"));
-              }
-            });
+        .forEach((name, marked) -> {
+          String watching = marked.labels().getOrDefault(metadata.monitoredBy(), "no mesh");
+          String place = "Namespace " + name;
+          String add = "run '" + metadata.command() + " namespace add " + name + "'";
+          if (!watching.equals(mesh.name())) {
+            findings.add(
+                error(
+                    MeshCode.NAMESPACE_OUTSIDE,
+                    place,
+                    "monitored by " + watching,
+                    "label " + metadata.monitoredBy() + "=" + mesh.name(),
+                    add));
+          } else if (neverInjected().contains(name)) {
+            findings.add(
+                error(
+                    MeshCode.NAMESPACE_OUTSIDE,
+                    place,
+                    "sidecars are never injected",
+                    "The mesh never injects sidecars into pods of this namespace.",
+                    "choose another namespace"));
+          } else if (ignoring(marked.labels()).isPresent()) {
+            findings.add(
+                error(
+                    MeshCode.NAMESPACE_OUTSIDE,
+                    place,
+                    "label " + ignoring(marked.labels()).get(),
+                    "The mesh ignores this namespace because of the label "
+                        + ignoring(marked.labels()).get()
+                        + ".",
+                    "remove the label"));
+          } else if (!INJECTED.contains(
+              marked
+                  .annotations()
+                  .getOrDefault(metadata.injection(), "disabled")
+                  .toLowerCase(Locale.ROOT))) {
+            findings.add(
+                error(
+                    MeshCode.NAMESPACE_OUTSIDE,
+                    place,
+                    "no sidecars are injected",
+                    "annotation " + metadata.injection() + "=enabled",
+                    add));
+          }
+          if (marked.annotations().getOrDefault(metadata.metrics(), "").equals("enabled")) {
+            findings.add(
+                warning(
+                    MeshCode.METRICS_ANNOTATION,
+                    place,
+                    "annotation " + metadata.metrics() + "=enabled",
+                    "The namespace has the annotation "
+                        + metadata.metrics()
+                        + "=enabled, so the mesh overwrites prometheus.io/port and prometheus.io/path of every pod.",
+                    "configure scrapers to find the metrics by Service, not by annotation"));
+          }
+        });
   }
 
   private Set<String> neverInjected() {

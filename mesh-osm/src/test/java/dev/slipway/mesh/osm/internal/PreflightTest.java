@@ -134,12 +134,11 @@ class PreflightTest {
         findings(OSM, new OsmState.Config("Localhost", true, true, List.of()), "v1.2.4", true);
 
     assertThat(findings)
-        .allSatisfy(
-            finding -> {
-              assertThat(finding.code()).isEqualTo(MeshCode.MESH_CONFIG);
-              assertThat(finding.severity()).isEqualTo(Severity.ERROR);
-              assertThat(finding.fix()).contains("managingMeshConfig()");
-            });
+        .allSatisfy(finding -> {
+          assertThat(finding.code()).isEqualTo(MeshCode.MESH_CONFIG);
+          assertThat(finding.severity()).isEqualTo(Severity.ERROR);
+          assertThat(finding.fix()).contains("managingMeshConfig()");
+        });
     assertThat(findings)
         .extracting(MeshFinding::place)
         .containsExactly(
@@ -224,11 +223,10 @@ class PreflightTest {
   void findsNamespacesOutsideTheMesh() {
     assertThat(findingsOfNamespace(Map.of(), Map.of()))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.code()).isEqualTo(MeshCode.NAMESPACE_OUTSIDE);
-              assertThat(finding.fix()).isEqualTo("run 'osm namespace add platform'");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.code()).isEqualTo(MeshCode.NAMESPACE_OUTSIDE);
+          assertThat(finding.fix()).isEqualTo("run 'osm namespace add platform'");
+        });
     assertThat(
             findingsOfNamespace(
                 Map.of("openservicemesh.io/monitored-by", "other"), INJECTION_ENABLED))

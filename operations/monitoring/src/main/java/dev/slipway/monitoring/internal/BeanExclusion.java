@@ -22,12 +22,11 @@ final class BeanExclusion {
     ObjectName kind = objectName(beans);
     StringBuilder example = new StringBuilder(kind.getDomain()).append(':');
     kind.getKeyPropertyList()
-        .forEach(
-            (key, value) -> {
-              String chosen =
-                  value.equals("*") ? excluded.getKeyPropertyList().getOrDefault(key, "a") : value;
-              example.append(key).append('=').append(chosen.replaceAll("[*?]", "a")).append(',');
-            });
+        .forEach((key, value) -> {
+          String chosen =
+              value.equals("*") ? excluded.getKeyPropertyList().getOrDefault(key, "a") : value;
+          example.append(key).append('=').append(chosen.replaceAll("[*?]", "a")).append(',');
+        });
     return excluded.apply(objectName(example.substring(0, example.length() - 1)));
   }
 
@@ -38,9 +37,8 @@ final class BeanExclusion {
   String pattern() {
     StringBuilder pattern = new StringBuilder("^" + expression(excluded.getDomain()) + "<");
     Map<String, String> properties = new TreeMap<>(excluded.getKeyPropertyList());
-    properties.forEach(
-        (key, value) ->
-            pattern.append("(?=(?:[^>]*, )?" + expression(key + "=" + value) + "[,>])"));
+    properties.forEach((key, value) ->
+        pattern.append("(?=(?:[^>]*, )?" + expression(key + "=" + value) + "[,>])"));
     if (!excluded.isPropertyListPattern()) {
       pattern.append("[^,>]*(?:,[^,>]*){" + (properties.size() - 1) + "}>");
     }

@@ -169,11 +169,10 @@ final class JmxExporterRules {
         ofRules.append(item(rule, OF_OWN_PODS));
       }
     }
-    added.ifPresent(
-        own -> {
-          own.beans().forEach(bean -> ofBeans.append(item(bean, LIVE)));
-          appendOwnRules(own, ofRules);
-        });
+    added.ifPresent(own -> {
+      own.beans().forEach(bean -> ofBeans.append(item(bean, LIVE)));
+      appendOwnRules(own, ofRules);
+    });
     return ofBeans.append(ofRules).toString();
   }
 

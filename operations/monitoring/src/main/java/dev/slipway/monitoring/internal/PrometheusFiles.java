@@ -68,13 +68,12 @@ final class PrometheusFiles {
       targets.computeIfAbsent(target.job(), unknown -> new ArrayList<>()).add(one);
     }
     List<Map<String, Object>> jobs = new ArrayList<>();
-    targets.forEach(
-        (job, its) -> {
-          Map<String, Object> config = new LinkedHashMap<>();
-          config.put("job_name", job);
-          config.put("static_configs", its);
-          jobs.add(config);
-        });
+    targets.forEach((job, its) -> {
+      Map<String, Object> config = new LinkedHashMap<>();
+      config.put("job_name", job);
+      config.put("static_configs", its);
+      jobs.add(config);
+    });
     return jobs;
   }
 

@@ -81,15 +81,14 @@ class AlertRulesTest {
       @Override
       List<Map<String, String>> targets(ClusterPlan plan) {
         return plan.monitoring().orElseThrow().targets().stream()
-            .map(
-                target ->
-                    Map.of(
-                        "cluster", plan.name(),
-                        "namespace", plan.spec().namespaces().kafka(),
-                        "pod", target.name(),
-                        "container", target.job(),
-                        "endpoint", "tcp-metrics",
-                        "job", target.job()))
+            .map(target ->
+                Map.of(
+                    "cluster", plan.name(),
+                    "namespace", plan.spec().namespaces().kafka(),
+                    "pod", target.name(),
+                    "container", target.job(),
+                    "endpoint", "tcp-metrics",
+                    "job", target.job()))
             .toList();
       }
     };
@@ -184,17 +183,15 @@ class AlertRulesTest {
     ClusterPlan plan =
         MonitoredClusters.plan(
             PRODUCTION.spec().toBuilder()
-                .security(
-                    security ->
-                        security.listener(
-                            "client",
-                            listener ->
-                                listener.oauth(
-                                    provider ->
-                                        provider
-                                            .issuer("a")
-                                            .signingKeys("https://example.com/keys")
-                                            .audience("kafka")))));
+                .security(security ->
+                    security.listener(
+                        "client",
+                        listener ->
+                            listener.oauth(provider ->
+                                provider
+                                    .issuer("a")
+                                    .signingKeys("https://example.com/keys")
+                                    .audience("kafka")))));
     Alert alert =
         new Alerts(plan)
             .all().stream()

@@ -52,9 +52,8 @@ class ClustersWithSameNameTest {
         assertThat(selectors(panel.query()))
             .as(panel.title())
             .isNotEmpty()
-            .allMatch(
-                labels ->
-                    labels.startsWith("cluster=\"orders\",namespace=~\"" + namespace + "|\""));
+            .allMatch(labels ->
+                labels.startsWith("cluster=\"orders\",namespace=~\"" + namespace + "|\""));
       }
     }
   }
@@ -70,10 +69,9 @@ class ClustersWithSameNameTest {
     List<String> titles = new ArrayList<>();
     List<ClusterPlan> plans =
         Stream.of("production", "staging", "a", "a-b")
-            .flatMap(
-                namespace ->
-                    Stream.of("c", "b-c", "orders-of-all-european-markets")
-                        .map(name -> MonitoredClusters.of(name, NamespacesSpec.single(namespace))))
+            .flatMap(namespace ->
+                Stream.of("c", "b-c", "orders-of-all-european-markets")
+                    .map(name -> MonitoredClusters.of(name, NamespacesSpec.single(namespace))))
             .toList();
     for (ClusterPlan plan : plans) {
       for (Map.Entry<String, String> file : ClusterDashboards.files(plan).entrySet()) {

@@ -22,9 +22,8 @@ class LagExporterTest {
         MonitoredClusters.plan(
             ClusterSpec.builder()
                 .zookeeper(zookeeper -> zookeeper.servers(3))
-                .kafka(
-                    kafka ->
-                        kafka.brokers(3).version(version).image("registry.example.com/kafka:1")));
+                .kafka(kafka ->
+                    kafka.brokers(3).version(version).image("registry.example.com/kafka:1")));
     CompanionPlan exporter =
         plan.monitoring().orElseThrow().companion(CompanionPlan.Role.LAG_EXPORTER).orElseThrow();
 

@@ -22,25 +22,23 @@ class MetricsDocumentTest {
     String table =
         Stream.concat(
                 Stream.of(KafkaMetric.values())
-                    .map(
-                        metric ->
-                            "| `"
-                                + metric.metric()
-                                + labels(metric)
-                                + "` | "
-                                + metric.meaning()
-                                + " |"),
+                    .map(metric ->
+                        "| `"
+                            + metric.metric()
+                            + labels(metric)
+                            + "` | "
+                            + metric.meaning()
+                            + " |"),
                 Stream.of(LiveMetric.values())
-                    .map(
-                        metric ->
-                            "| `"
-                                + metric.metric()
-                                + (metric.labels().isEmpty()
-                                    ? ""
-                                    : "{" + String.join(",", metric.labels()) + "}")
-                                + "` | "
-                                + metric.meaning()
-                                + " |"))
+                    .map(metric ->
+                        "| `"
+                            + metric.metric()
+                            + (metric.labels().isEmpty()
+                                ? ""
+                                : "{" + String.join(",", metric.labels()) + "}")
+                            + "` | "
+                            + metric.meaning()
+                            + " |"))
             .collect(Collectors.joining("\n", HEAD, "\n"));
     String page = Files.readString(PAGE);
     if (System.getProperty("golden.update") != null) {

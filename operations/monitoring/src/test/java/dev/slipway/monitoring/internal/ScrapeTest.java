@@ -44,16 +44,16 @@ class ScrapeTest {
       new JmxExporterRules(
           Optional.of(
               """
-      lowercaseOutputName: true
-      includeObjectNames: ["kafka.server:type=KafkaServer,name=BrokerState", "kafka.server:type=*"]
-      excludeObjectNames: ["kafka.server:type=*", "kafka.controller:*", "java.lang:*"]
-      rules:
-        - {pattern: "kafka.server<type=[^,]+><>", name: excluded}
-        - pattern: kafka.(\\w+)<type=KafkaServer, name=(.+)><>Value
-          name: Own_$1_$2
-          valueFactor: 2
-          labels: {team: "Caf\u00e9 #1"}
-      """),
+              lowercaseOutputName: true
+              includeObjectNames: ["kafka.server:type=KafkaServer,name=BrokerState", "kafka.server:type=*"]
+              excludeObjectNames: ["kafka.server:type=*", "kafka.controller:*", "java.lang:*"]
+              rules:
+                - {pattern: "kafka.server<type=[^,]+><>", name: excluded}
+                - pattern: kafka.(\\w+)<type=KafkaServer, name=(.+)><>Value
+                  name: Own_$1_$2
+                  valueFactor: 2
+                  labels: {team: "Caf\u00e9 #1"}
+              """),
           /* hasOwnAgent= */ false);
 
   @TempDir private Path folder;
@@ -94,11 +94,9 @@ class ScrapeTest {
       for (KafkaMetric metric : KafkaMetric.values()) {
         assertThat(lines)
             .as("%s, of %s", metric.metric(), metric.pattern())
-            .anyMatch(
-                line ->
-                    line.matches(metric.metric() + "(\\{.*})? [-0-9.E]+")
-                        && metric.labels().stream()
-                            .allMatch(label -> line.contains(label + "=\"")));
+            .anyMatch(line ->
+                line.matches(metric.metric() + "(\\{.*})? [-0-9.E]+")
+                    && metric.labels().stream().allMatch(label -> line.contains(label + "=\"")));
       }
       for (LiveMetric metric : LiveMetric.values()) {
         // Kafka creates these beans at the first failure, and those of disks only on Linux.
@@ -106,11 +104,9 @@ class ScrapeTest {
             && (OS.LINUX.isCurrentOs() || !metric.name().startsWith("DISK"))) {
           assertThat(lines)
               .as("%s", metric.rule())
-              .anyMatch(
-                  line ->
-                      line.matches(metric.metric() + "(\\{.*})? \\S+")
-                          && metric.labels().stream()
-                              .allMatch(label -> line.contains(label + "=\"")));
+              .anyMatch(line ->
+                  line.matches(metric.metric() + "(\\{.*})? \\S+")
+                      && metric.labels().stream().allMatch(label -> line.contains(label + "=\"")));
         }
       }
       assertThat(lines)

@@ -43,16 +43,15 @@ final class AcceptedSettings {
    */
   void find(Supplier<ClusterSpec> reading, Omissions omissions) {
     corrections.read(reading, spec -> Planner.problems(spec, FACTS));
-    applied.forEach(
-        (key, correction) -> {
-          int end = key.indexOf(SEPARATOR);
-          Object[] topic = end < 0 ? new Object[0] : new Object[] {key.substring(0, end)};
-          if (correction.impact() == Impact.OTHER) {
-            omissions.note(Impact.OTHER, correction.reason(), topic);
-          } else {
-            omissions.add(correction.impact(), correction.reason(), topic);
-          }
-        });
+    applied.forEach((key, correction) -> {
+      int end = key.indexOf(SEPARATOR);
+      Object[] topic = end < 0 ? new Object[0] : new Object[] {key.substring(0, end)};
+      if (correction.impact() == Impact.OTHER) {
+        omissions.note(Impact.OTHER, correction.reason(), topic);
+      } else {
+        omissions.add(correction.impact(), correction.reason(), topic);
+      }
+    });
   }
 
   /** Builds the brokers from the accepted settings and topics. */

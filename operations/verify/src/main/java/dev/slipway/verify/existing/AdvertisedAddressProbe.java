@@ -64,11 +64,10 @@ record AdvertisedAddressProbe(ExistingClients clients) {
       // Each check has a thread of its own, since it may wait until the time limit.
       cluster.nodes().stream()
           .sorted(Comparator.comparing(Node::id))
-          .map(
-              broker ->
-                  CompletableFuture.supplyAsync(
-                      () -> check(broker, cluster, notes),
-                      DaemonThreads.executor("slipway-verify-address")))
+          .map(broker ->
+              CompletableFuture.supplyAsync(
+                  () -> check(broker, cluster, notes),
+                  DaemonThreads.executor("slipway-verify-address")))
           .toList()
           .forEach(result -> results.add(result.join()));
     } catch (RequestRefusedException | BrokersUnavailableException e) {
@@ -107,15 +106,14 @@ record AdvertisedAddressProbe(ExistingClients clients) {
                   "the address belongs to another cluster");
             }
             return otherBroker(kafka, broker, notes)
-                .map(
-                    other ->
-                        ProbeResult.failed(
-                            ADDRESS,
-                            subject,
-                            time.elapsed(),
-                            "broker " + other + " at " + address,
-                            expected,
-                            "addresses were swapped or are shared, or a proxy balances connections across the brokers"))
+                .map(other ->
+                    ProbeResult.failed(
+                        ADDRESS,
+                        subject,
+                        time.elapsed(),
+                        "broker " + other + " at " + address,
+                        expected,
+                        "addresses were swapped or are shared, or a proxy balances connections across the brokers"))
                 .orElseGet(() -> ProbeResult.passed(ADDRESS, subject, time.elapsed(), expected));
           });
     } catch (RequestRefusedException | BrokersUnavailableException e) {

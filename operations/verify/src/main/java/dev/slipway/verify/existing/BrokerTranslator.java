@@ -115,26 +115,20 @@ final class BrokerTranslator {
     setVersion(kafka);
     int first = brokers.get(0).id();
     if (brokers.get(brokers.size() - 1).id() - first >= brokers.size()) {
-      brokers.forEach(
-          broker ->
-              omissions.note(
-                  Impact.OTHER,
-                  "the ids of the brokers have gaps, so they begin with 0",
-                  broker.id()));
+      brokers.forEach(broker ->
+          omissions.note(
+              Impact.OTHER, "the ids of the brokers have gaps, so they begin with 0", broker.id()));
     } else if (first != 0) {
       kafka.firstId(first);
     }
     if (brokers.stream().allMatch(broker -> broker.rack().isPresent())) {
       kafka.zonesAsRacks();
     }
-    brokers.forEach(
-        broker ->
-            broker
-                .rack()
-                .ifPresent(
-                    rack ->
-                        omissions.note(
-                            Impact.AVAILABILITY, "the names of racks are left out", rack)));
+    brokers.forEach(broker ->
+        broker
+            .rack()
+            .ifPresent(rack ->
+                omissions.note(Impact.AVAILABILITY, "the names of racks are left out", rack)));
     topics.forEach(kafka::topic);
     return kafka.build();
   }
@@ -202,11 +196,10 @@ final class BrokerTranslator {
             settings.put(key, entry.value());
           }
           if (configs.values().stream()
-              .anyMatch(
-                  other ->
-                      value(other, key)
-                          .filter(value -> SettingValues.areSame(key, value, entry.value()))
-                          .isEmpty())) {
+              .anyMatch(other ->
+                  value(other, key)
+                      .filter(value -> SettingValues.areSame(key, value, entry.value()))
+                      .isEmpty())) {
             omissions.add(
                 SettingImpacts.of(key),
                 "settings differ between brokers, of which the first one counts",

@@ -68,12 +68,11 @@ final class ClusterReader {
   ClusterDescription read() {
     List<Broker> brokers =
         required("its brokers can't be listed", kafka::brokers).stream()
-            .map(
-                node ->
-                    new Broker(
-                        node.id(),
-                        new Endpoint(node.host(), node.port()),
-                        Optional.ofNullable(node.rack())))
+            .map(node ->
+                new Broker(
+                    node.id(),
+                    new Endpoint(node.host(), node.port()),
+                    Optional.ofNullable(node.rack())))
             .sorted(Comparator.comparing(Broker::id))
             .toList();
     KafkaFuture<Collection<AclBinding>> acls =
@@ -89,16 +88,14 @@ final class ClusterReader {
     Map<String, Integer> features = new TreeMap<>();
     responses
         .optional(Impact.AVAILABILITY, "features", kafka.response(finalized))
-        .ifPresent(
-            all ->
-                all.finalizedFeatures()
-                    .forEach((name, range) -> features.put(name, (int) range.maxVersionLevel())));
+        .ifPresent(all ->
+            all.finalizedFeatures()
+                .forEach((name, range) -> features.put(name, (int) range.maxVersionLevel())));
     Map<Integer, Config> settings = new TreeMap<>();
-    configs.forEach(
-        (id, config) ->
-            responses
-                .optional(Impact.DATA, "settings of brokers", id, kafka.response(config))
-                .ifPresent(read -> settings.put(id, read)));
+    configs.forEach((id, config) ->
+        responses
+            .optional(Impact.DATA, "settings of brokers", id, kafka.response(config))
+            .ifPresent(read -> settings.put(id, read)));
     Optional<Collection<AclBinding>> permissions =
         responses.optional(Impact.ACCESS, "ACLs", kafka.response(acls));
     boolean isOpen =
@@ -160,25 +157,20 @@ final class ClusterReader {
     List<String> named =
         acls.stream()
             .map(AclBinding::pattern)
-            .filter(
-                pattern ->
-                    pattern.resourceType() == ResourceType.TOPIC
-                        && pattern.patternType() == PatternType.LITERAL)
+            .filter(pattern ->
+                pattern.resourceType() == ResourceType.TOPIC
+                    && pattern.patternType() == PatternType.LITERAL)
             .map(ResourcePattern::name)
-            .filter(
-                name ->
-                    AclFormats.isTopic(name)
-                        && !listed.contains(name)
-                        && !TopicSpecs.isInternal(name))
+            .filter(name ->
+                AclFormats.isTopic(name) && !listed.contains(name) && !TopicSpecs.isInternal(name))
             .distinct()
             .toList();
     List<String> hidden = denied(named);
-    hidden.forEach(
-        topic ->
-            omissions.add(
-                Impact.DATA,
-                "topics that an ACL names and that this client may not see are left out, if they exist",
-                topic));
+    hidden.forEach(topic ->
+        omissions.add(
+            Impact.DATA,
+            "topics that an ACL names and that this client may not see are left out, if they exist",
+            topic));
     return !hidden.isEmpty();
   }
 
@@ -188,10 +180,9 @@ final class ClusterReader {
    */
   private boolean isOpen(Collection<AclBinding> acls, boolean hasHiddenTopics) {
     if (acls.stream()
-        .anyMatch(
-            acl ->
-                acl.pattern().resourceType() == ResourceType.TOPIC
-                    && acl.pattern().name().equals("*"))) {
+        .anyMatch(acl ->
+            acl.pattern().resourceType() == ResourceType.TOPIC
+                && acl.pattern().name().equals("*"))) {
       return false;
     }
     boolean isNoSuperUser =
@@ -216,9 +207,8 @@ final class ClusterReader {
     Map<String, Response<TopicDescription>> denied = new TopicReader(kafka).responses(topics);
     denied
         .values()
-        .removeIf(
-            response ->
-                response.error().isEmpty() || response.is(UnknownTopicOrPartitionException.class));
+        .removeIf(response ->
+            response.error().isEmpty() || response.is(UnknownTopicOrPartitionException.class));
     return List.copyOf(denied.keySet());
   }
 
@@ -228,10 +218,8 @@ final class ClusterReader {
         .admin()
         .describeConfigs(
             brokers.stream()
-                .map(
-                    broker ->
-                        new ConfigResource(
-                            ConfigResource.Type.BROKER, Integer.toString(broker.id())))
+                .map(broker ->
+                    new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker.id())))
                 .toList(),
             new DescribeConfigsOptions()
                 .timeoutMs(TimeLimit.millis(Collections.min(List.of(ONE_BROKER, clients.limit())))))
@@ -257,9 +245,8 @@ final class ClusterReader {
 
   private <T> T required(String failure, Supplier<T> request) {
     return Response.of(request)
-        .orElse(
-            error -> {
-              throw clients.failure(failure, error);
-            });
+        .orElse(error -> {
+          throw clients.failure(failure, error);
+        });
   }
 }

@@ -57,9 +57,8 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
     config.put("allow.auto.create.topics", false);
     config.put("auto.offset.reset", "earliest");
     config.put("isolation.level", "read_committed");
-    return create(
-        () ->
-            new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+    return create(() ->
+        new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
   }
 
   Producer<byte[], byte[]> producer() {

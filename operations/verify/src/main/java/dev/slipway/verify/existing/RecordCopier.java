@@ -164,24 +164,23 @@ record RecordCopier(ExistingClients source, ExistingClients target, int maxRecor
               ends.keySet(),
               partition -> offsets.apply(partition).size() + unsearched.applyAsLong(partition),
               maxRecords)
-          .forEach(
-              (partition, share) -> {
-                long from = searched.getOrDefault(partition, 0L);
-                long missing = share - offsets.apply(partition).size();
-                if (missing > 0) {
-                  earlier.put(
-                      partition,
-                      from
-                          - Math.min(
-                              unsearched.applyAsLong(partition),
-                              Math.max(missing, ends.getOrDefault(partition, 0L) - from)));
-                } else {
-                  offsets.apply(partition).stream()
-                      .skip(-missing)
-                      .findFirst()
-                      .ifPresent(offset -> starts.put(partition, offset));
-                }
-              });
+          .forEach((partition, share) -> {
+            long from = searched.getOrDefault(partition, 0L);
+            long missing = share - offsets.apply(partition).size();
+            if (missing > 0) {
+              earlier.put(
+                  partition,
+                  from
+                      - Math.min(
+                          unsearched.applyAsLong(partition),
+                          Math.max(missing, ends.getOrDefault(partition, 0L) - from)));
+            } else {
+              offsets.apply(partition).stream()
+                  .skip(-missing)
+                  .findFirst()
+                  .ifPresent(offset -> starts.put(partition, offset));
+            }
+          });
       if (earlier.isEmpty()) {
         return starts;
       }

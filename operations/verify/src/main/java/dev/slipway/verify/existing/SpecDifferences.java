@@ -48,17 +48,13 @@ final class SpecDifferences {
     return Stream.concat(before.keySet().stream(), now.keySet().stream())
         .distinct()
         .filter(place -> !Objects.equals(before.get(place), now.get(place)))
-        .filter(
-            place ->
-                place.size() == 1
-                    || (before.containsKey(place.subList(0, 1))
-                        && now.containsKey(place.subList(0, 1))))
-        .map(
-            place ->
-                PrintableText.escaped(
-                    String.join(", ", place)
-                        + ": "
-                        + difference(before.get(place), now.get(place))))
+        .filter(place ->
+            place.size() == 1
+                || (before.containsKey(place.subList(0, 1))
+                    && now.containsKey(place.subList(0, 1))))
+        .map(place ->
+            PrintableText.escaped(
+                String.join(", ", place) + ": " + difference(before.get(place), now.get(place))))
         .sorted()
         .toList();
   }
@@ -67,12 +63,10 @@ final class SpecDifferences {
   private static List<String> equalDurations(KafkaSpec one, KafkaSpec other) {
     TopicDefaults defaults = new TopicDefaults(other.version());
     return Stream.concat(one.settings().keySet().stream(), other.settings().keySet().stream())
-        .filter(
-            name -> {
-              Optional<String> duration = defaults.duration(name, one.settings());
-              return duration.isPresent()
-                  && duration.equals(defaults.duration(name, other.settings()));
-            })
+        .filter(name -> {
+          Optional<String> duration = defaults.duration(name, one.settings());
+          return duration.isPresent() && duration.equals(defaults.duration(name, other.settings()));
+        })
         .toList();
   }
 
@@ -114,30 +108,26 @@ final class SpecDifferences {
     spec.origin()
         .ifPresent(known -> known.settings().forEach((name, value) -> restore(name, value, facts)));
     spec.security()
-        .ifPresent(
-            security -> {
-              security
-                  .users()
-                  .forEach(user -> facts.put(List.of("user " + principal.apply(user.name())), ""));
-              AclPlan.of(security)
-                  .forEach(
-                      acl ->
-                          facts.put(List.of("user " + principal.apply(acl.user()), text(acl)), ""));
-              SharedPermissions.acls(security)
-                  .forEach(acl -> facts.put(List.of("every user, " + text(acl)), ""));
-              for (QuotaSpec quota : security.quotas()) {
-                Map<String, String> entity =
-                    new TreeMap<>(QuotaEntity.of(quota, List.of()).names());
-                entity.computeIfPresent(QuotaEntity.USER, (key, name) -> principal.apply(name));
-                quota
-                    .limits()
-                    .forEach(
-                        (limit, value) ->
-                            facts.put(
-                                List.of("quota of " + new QuotaEntity(entity) + ", " + limit),
-                                number(value)));
-              }
-            });
+        .ifPresent(security -> {
+          security
+              .users()
+              .forEach(user -> facts.put(List.of("user " + principal.apply(user.name())), ""));
+          AclPlan.of(security)
+              .forEach(
+                  acl -> facts.put(List.of("user " + principal.apply(acl.user()), text(acl)), ""));
+          SharedPermissions.acls(security)
+              .forEach(acl -> facts.put(List.of("every user, " + text(acl)), ""));
+          for (QuotaSpec quota : security.quotas()) {
+            Map<String, String> entity = new TreeMap<>(QuotaEntity.of(quota, List.of()).names());
+            entity.computeIfPresent(QuotaEntity.USER, (key, name) -> principal.apply(name));
+            quota
+                .limits()
+                .forEach((limit, value) ->
+                    facts.put(
+                        List.of("quota of " + new QuotaEntity(entity) + ", " + limit),
+                        number(value)));
+          }
+        });
     return facts;
   }
 

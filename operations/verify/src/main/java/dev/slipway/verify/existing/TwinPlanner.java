@@ -100,12 +100,11 @@ final class TwinPlanner {
             "placement", !kafka.placement().equals(PlacementSpec.unspecified()),
             "options of pods", !kafka.pod().equals(PodSpec.unspecified()),
             "ids and layout", !kafka.layout().equals(LayoutSpec.unspecified()))
-        .forEach(
-            (part, isSpecified) -> {
-              if (isSpecified) {
-                omissions.note(Impact.OTHER, "left out", part);
-              }
-            });
+        .forEach((part, isSpecified) -> {
+          if (isSpecified) {
+            omissions.note(Impact.OTHER, "left out", part);
+          }
+        });
     Set<String> noticed =
         new LinkedHashSet<>(original.origin().map(OriginSpec::omissions).orElse(List.of()));
     omissions.ofClients().forEach(omission -> noticed.add(omission.text()));
@@ -170,31 +169,28 @@ final class TwinPlanner {
             SettingsCatalog.kafkaBroker(version),
             key -> SettingScope.of(key) == SettingScope.PORTABLE,
             "settings of brokers");
-    settings.replaceAll(
-        (key, value) ->
-            key.endsWith("replication.factor")
-                ? Integer.toString(reduce(number(value), brokers, "replication factors", key))
-                : value);
+    settings.replaceAll((key, value) ->
+        key.endsWith("replication.factor")
+            ? Integer.toString(reduce(number(value), brokers, "replication factors", key))
+            : value);
     if (replicas(settings, REPLICAS) > 2) {
       // The original has Slipway's default, which a temporary cluster lacks.
       settings.putIfAbsent(MINIMUM, "2");
     }
-    MINIMUMS.forEach(
-        (minimum, factors) -> {
-          // Kafka ignores the minimum for partitions with one replica.
-          int max =
-              maxInSync(
-                  factors.stream()
-                      .mapToInt(factor -> replicas(settings, factor))
-                      .filter(replicas -> replicas > 1)
-                      .min()
-                      .orElse(brokers));
-          settings.computeIfPresent(
-              minimum,
-              (key, value) ->
-                  Integer.toString(
-                      reduce(number(value), max, "minimums of in-sync replicas", key)));
-        });
+    MINIMUMS.forEach((minimum, factors) -> {
+      // Kafka ignores the minimum for partitions with one replica.
+      int max =
+          maxInSync(
+              factors.stream()
+                  .mapToInt(factor -> replicas(settings, factor))
+                  .filter(replicas -> replicas > 1)
+                  .min()
+                  .orElse(brokers));
+      settings.computeIfPresent(
+          minimum,
+          (key, value) ->
+              Integer.toString(reduce(number(value), max, "minimums of in-sync replicas", key)));
+    });
     return settings;
   }
 
@@ -259,28 +255,25 @@ final class TwinPlanner {
       Predicate<String> isPortable,
       String what) {
     Map<String, String> portable = new TreeMap<>();
-    settings.forEach(
-        (key, value) -> {
-          if (!isPortable.test(key) || Secrets.isSecret(key) || value.contains("${")) {
-            if (value.contains("${")
-                || key.matches("authorizer\\..*|super\\.users|.*\\.policy\\.class\\.name")) {
-              omissions.add(
-                  Impact.ACCESS,
-                  what + " with variables, policies or an authorizer are left out",
-                  key);
-            } else {
-              omissions.note(
-                  Impact.OTHER, what + " that depend on their environment are left out", key);
-            }
-          } else if (catalog.find(key).isEmpty() || catalog.rejectionOf(key, value).isPresent()) {
-            omissions.add(
-                SettingImpacts.of(key),
-                what + " that Kafka " + version + " doesn't accept are left out",
-                key);
-          } else {
-            portable.put(key, value);
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (!isPortable.test(key) || Secrets.isSecret(key) || value.contains("${")) {
+        if (value.contains("${")
+            || key.matches("authorizer\\..*|super\\.users|.*\\.policy\\.class\\.name")) {
+          omissions.add(
+              Impact.ACCESS, what + " with variables, policies or an authorizer are left out", key);
+        } else {
+          omissions.note(
+              Impact.OTHER, what + " that depend on their environment are left out", key);
+        }
+      } else if (catalog.find(key).isEmpty() || catalog.rejectionOf(key, value).isPresent()) {
+        omissions.add(
+            SettingImpacts.of(key),
+            what + " that Kafka " + version + " doesn't accept are left out",
+            key);
+      } else {
+        portable.put(key, value);
+      }
+    });
     return portable;
   }
 

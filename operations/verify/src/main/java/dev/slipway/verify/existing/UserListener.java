@@ -18,9 +18,9 @@ final class UserListener {
   // This module can't depend on the one with the exposures, which depends on it through Kubernetes.
   private static final String DOCUMENT =
       """
-    {"apiVersion": "slipway.dev/v1", "spec": {"quorum": {"kind": "zookeeper", "servers": 1}, "kafka": {"brokers": 1},
-     "listeners": [{"name": "users", "exposure": {"kind": "port-forward"}}]}}
-    """;
+      {"apiVersion": "slipway.dev/v1", "spec": {"quorum": {"kind": "zookeeper", "servers": 1}, "kafka": {"brokers": 1},
+       "listeners": [{"name": "users", "exposure": {"kind": "port-forward"}}]}}
+      """;
 
   private UserListener() {}
 

@@ -41,23 +41,18 @@ final class UserNames {
     principals.stream()
         .filter(principal -> !stored.containsKey(principal))
         .collect(Collectors.groupingBy(principal -> lowerCase(validName(principal))))
-        .forEach(
-            (name, rivals) -> {
-              List<String> valid =
-                  rivals.stream()
-                      .filter(principal -> principal.equals(validName(principal)))
-                      .toList();
-              String owner =
-                  rivals.size() == 1 ? rivals.get(0) : valid.size() == 1 ? valid.get(0) : name;
-              for (String principal : rivals) {
-                names.put(
-                    principal,
-                    validName(principal)
-                        + (principal.equals(owner) && !taken.contains(name)
-                            ? ""
-                            : suffix(principal)));
-              }
-            });
+        .forEach((name, rivals) -> {
+          List<String> valid =
+              rivals.stream().filter(principal -> principal.equals(validName(principal))).toList();
+          String owner =
+              rivals.size() == 1 ? rivals.get(0) : valid.size() == 1 ? valid.get(0) : name;
+          for (String principal : rivals) {
+            names.put(
+                principal,
+                validName(principal)
+                    + (principal.equals(owner) && !taken.contains(name) ? "" : suffix(principal)));
+          }
+        });
     return names;
   }
 
@@ -66,14 +61,11 @@ final class UserNames {
     Map<String, String> principals = spec.origin().map(OriginSpec::principals).orElse(Map.of());
     Map<String, String> names = new TreeMap<>();
     spec.security()
-        .ifPresent(
-            security ->
-                security
-                    .users()
-                    .forEach(
-                        user ->
-                            names.put(
-                                principals.getOrDefault(user.name(), user.name()), user.name())));
+        .ifPresent(security ->
+            security
+                .users()
+                .forEach(user ->
+                    names.put(principals.getOrDefault(user.name(), user.name()), user.name())));
     return names;
   }
 

@@ -88,11 +88,10 @@ final class UserTranslator {
     principals.remove(SharedPermissions.EVERY_USER);
     quotas
         .keySet()
-        .forEach(
-            entity ->
-                Optional.ofNullable(entity.names().get(QuotaEntity.USER))
-                    .filter(user -> !user.equals(QuotaSpec.DEFAULT))
-                    .ifPresent(principals::add));
+        .forEach(entity ->
+            Optional.ofNullable(entity.names().get(QuotaEntity.USER))
+                .filter(user -> !user.equals(QuotaSpec.DEFAULT))
+                .ifPresent(principals::add));
     // Slipway creates its own users in each secured cluster.
     withPasswords.stream()
         .filter(user -> !user.equals(MutualTls.ADMIN) && !user.startsWith(MutualTls.ADMIN + "_"))
@@ -104,15 +103,14 @@ final class UserTranslator {
     name(principals);
 
     SecuritySpec.Builder security = SecuritySpec.builder();
-    names.forEach(
-        (principal, name) -> {
-          UserSpec.Builder user = UserSpec.builder().name(name).admin(!authorizes);
-          byPrincipal.getOrDefault(principal, List.of()).forEach(user::acl);
-          if (principal.equals(UserPlan.ANONYMOUS)) {
-            user.authentication(Authentication.NONE);
-          }
-          security.user(user.build());
-        });
+    names.forEach((principal, name) -> {
+      UserSpec.Builder user = UserSpec.builder().name(name).admin(!authorizes);
+      byPrincipal.getOrDefault(principal, List.of()).forEach(user::acl);
+      if (principal.equals(UserPlan.ANONYMOUS)) {
+        user.authentication(Authentication.NONE);
+      }
+      security.user(user.build());
+    });
     List<AclSpec> ofAll = byPrincipal.getOrDefault(SharedPermissions.EVERY_USER, List.of());
     ofAll.forEach(security::acl);
     // In the original, these ACLs allow every client that can connect.
@@ -148,15 +146,14 @@ final class UserTranslator {
 
   private void name(Set<String> principals) {
     names.putAll(UserNames.of(principals, stored));
-    names.forEach(
-        (principal, name) -> {
-          if (!principal.equals(name)) {
-            origin.principal(name, principal);
-            if (!principal.equals(UserPlan.ANONYMOUS)) {
-              omissions.note(Impact.ACCESS, "users have other names", principal + " is " + name);
-            }
-          }
-        });
+    names.forEach((principal, name) -> {
+      if (!principal.equals(name)) {
+        origin.principal(name, principal);
+        if (!principal.equals(UserPlan.ANONYMOUS)) {
+          omissions.note(Impact.ACCESS, "users have other names", principal + " is " + name);
+        }
+      }
+    });
   }
 
   /** Returns the ACLs by principal, with all operations on one resource together. */
@@ -186,14 +183,13 @@ final class UserTranslator {
       origin.otherPermission("ACL " + other);
     }
     Map<String, List<AclSpec>> acls = new TreeMap<>();
-    grouped.forEach(
-        (principal, resources) ->
-            acls.put(
-                principal,
-                resources.entrySet().stream()
-                    .sorted(Map.Entry.comparingByKey(order))
-                    .map(resource -> acl(resource.getValue()))
-                    .toList()));
+    grouped.forEach((principal, resources) ->
+        acls.put(
+            principal,
+            resources.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(order))
+                .map(resource -> acl(resource.getValue()))
+                .toList()));
     return acls;
   }
 
@@ -267,9 +263,8 @@ final class UserTranslator {
       }
     }
     new TreeMap<>(limits)
-        .forEach(
-            (name, value) ->
-                quota.limit(name, BigDecimal.valueOf(value).stripTrailingZeros().toPlainString()));
+        .forEach((name, value) ->
+            quota.limit(name, BigDecimal.valueOf(value).stripTrailingZeros().toPlainString()));
     return Optional.of(quota.build());
   }
 }

@@ -15,12 +15,11 @@ class SpecDifferencesTest {
   private static ClusterSpec spec(String unit, String retention, String policy, String quota) {
     return ClusterSpec.builder()
         .quorum(new CombinedKraft())
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .setting(unit, retention)
-                    .topic("orders", topic -> topic.setting("cleanup.policy", policy)))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .setting(unit, retention)
+                .topic("orders", topic -> topic.setting("cleanup.policy", policy)))
         .security(
             SecuritySpec.builder()
                 .quota(

@@ -30,13 +30,12 @@ public record WaysIn(String subject, List<Way> ways) {
     String indent = "\n" + " ".repeat(exposures + outcomes + 6);
     return subject
         + ways.stream()
-            .map(
-                way ->
-                    "\n  "
-                        + padded(way.exposure(), exposures)
-                        + padded(way.outcome().words(), outcomes)
-                        + way.reason()
-                        + (way.fix().isEmpty() ? "" : indent + "fix: " + way.fix()))
+            .map(way ->
+                "\n  "
+                    + padded(way.exposure(), exposures)
+                    + padded(way.outcome().words(), outcomes)
+                    + way.reason()
+                    + (way.fix().isEmpty() ? "" : indent + "fix: " + way.fix()))
             .collect(Collectors.joining());
   }
 

@@ -113,9 +113,8 @@ final class ChangeLines {
     Map<String, Boolean> isEssential = new LinkedHashMap<>();
     causes.stream()
         .filter(cause -> !cause.isConsequence())
-        .forEach(
-            cause ->
-                isEssential.merge(cause.brief(), Essentials.include(cause), Boolean::logicalOr));
+        .forEach(cause ->
+            isEssential.merge(cause.brief(), Essentials.include(cause), Boolean::logicalOr));
     StringBuilder line = new StringBuilder(heading);
     boolean isCut = false;
     for (Map.Entry<String, Boolean> text : isEssential.entrySet()) {

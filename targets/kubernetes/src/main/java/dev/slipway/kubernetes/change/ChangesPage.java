@@ -54,14 +54,13 @@ final class ChangesPage {
             markup(step.title()),
             markup(step.effect()),
             step.changes().stream()
-                .map(
-                    change ->
-                        "<li><b class=\"%s\">%s</b> <code>%s</code>: %s</li>\n"
-                            .formatted(
-                                change.action(),
-                                change.action().name().toLowerCase(Locale.ROOT),
-                                markup(change.object()),
-                                markup(change.why())))
+                .map(change ->
+                    "<li><b class=\"%s\">%s</b> <code>%s</code>: %s</li>\n"
+                        .formatted(
+                            change.action(),
+                            change.action().name().toLowerCase(Locale.ROOT),
+                            markup(change.object()),
+                            markup(change.why())))
                 .collect(Collectors.joining()));
   }
 }

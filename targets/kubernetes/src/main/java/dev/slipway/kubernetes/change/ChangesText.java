@@ -91,11 +91,10 @@ final class ChangesText {
             + section(
                 "Kubernetes",
                 renderer.ofObjects(
-                    accepted(
-                        kind ->
-                            kind != Step.Kind.RESTART
-                                && !STAGES.contains(kind)
-                                && !IN_KAFKA.contains(kind))));
+                    accepted(kind ->
+                        kind != Step.Kind.RESTART
+                            && !STAGES.contains(kind)
+                            && !IN_KAFKA.contains(kind))));
     return sections
         + kept
         + warnings
@@ -121,11 +120,10 @@ final class ChangesText {
     List<Risk> risks = summary.risks();
     Optional<List<RiskDetails>> details = DetailedList.details(risks, RiskDetails.class);
     return IntStream.range(0, risks.size())
-        .mapToObj(
-            index ->
-                details
-                    .map(all -> new Risk(risks.get(index).kind(), description(all.get(index))))
-                    .orElse(risks.get(index)))
+        .mapToObj(index ->
+            details
+                .map(all -> new Risk(risks.get(index).kind(), description(all.get(index))))
+                .orElse(risks.get(index)))
         .map(risk -> "! " + risk);
   }
 
@@ -143,12 +141,10 @@ final class ChangesText {
   /** Returns the options with the signs of their actions. Lines without details have no sign. */
   private Stream<String> options() {
     return DetailedList.details(summary.specification(), OptionChange.class)
-        .map(
-            options ->
-                ChangeLines.groups(options.stream(), OptionChange::group)
-                    .flatMap(
-                        similar ->
-                            renderer.first(similar, Essentials::include, OptionChange::signed)))
+        .map(options ->
+            ChangeLines.groups(options.stream(), OptionChange::group)
+                .flatMap(
+                    similar -> renderer.first(similar, Essentials::include, OptionChange::signed)))
         .orElseGet(summary.specification()::stream);
   }
 
@@ -216,11 +212,10 @@ final class ChangesText {
   /** Checks whether a later stage restarts brokers that another step restarts, too. */
   private boolean restartsRepeatedly() {
     return changes.steps().stream()
-            .filter(
-                step ->
-                    ChangeLine.of(step).stream()
-                        .anyMatch(
-                            line -> line.action() == Action.RESTART && hasBrokers(line.subject())))
+            .filter(step ->
+                ChangeLine.of(step).stream()
+                    .anyMatch(
+                        line -> line.action() == Action.RESTART && hasBrokers(line.subject())))
             .count()
         > 1;
   }

@@ -53,11 +53,10 @@ final class RestartLines {
   private static List<Cause> commonCauses(List<ChangeLine> pods) {
     List<Cause> first = pods.get(0).causes();
     return IntStream.range(0, first.size())
-        .mapToObj(
-            index ->
-                pods.stream().allMatch(pod -> pod.causes().get(index).equals(first.get(index)))
-                    ? first.get(index)
-                    : withoutValues(first.get(index)))
+        .mapToObj(index ->
+            pods.stream().allMatch(pod -> pod.causes().get(index).equals(first.get(index)))
+                ? first.get(index)
+                : withoutValues(first.get(index)))
         .toList();
   }
 

@@ -86,18 +86,17 @@ public record Summary(
   /** Returns a line for each manual change that stays. */
   Stream<String> keptLines() {
     return kept.stream()
-        .map(
-            value ->
-                PrintableText.escaped(
-                    value.object()
-                        + " "
-                        + value.path()
-                        + ": "
-                        + value.before().orElse("(none)")
-                        + value
-                            .after()
-                            .map(specified -> " (specified: " + specified + ")")
-                            .orElse("")));
+        .map(value ->
+            PrintableText.escaped(
+                value.object()
+                    + " "
+                    + value.path()
+                    + ": "
+                    + value.before().orElse("(none)")
+                    + value
+                        .after()
+                        .map(specified -> " (specified: " + specified + ")")
+                        .orElse("")));
   }
 
   List<String> lines() {

@@ -84,17 +84,16 @@ public final class Manifests {
       KubernetesSerialization serialization) {
     objects.stream()
         .collect(Collectors.groupingBy(Manifests::fileName, Collectors.counting()))
-        .forEach(
-            (name, count) -> {
-              if (count > 1) {
-                throw new IllegalArgumentException(
-                    "The object "
-                        + name
-                        + " is rendered "
-                        + count
-                        + " times. Give each object its own name.");
-              }
-            });
+        .forEach((name, count) -> {
+          if (count > 1) {
+            throw new IllegalArgumentException(
+                "The object "
+                    + name
+                    + " is rendered "
+                    + count
+                    + " times. Give each object its own name.");
+          }
+        });
     return new Manifests(
         cluster,
         objects.stream()

@@ -82,14 +82,13 @@ public record Admission(
     sourcesOfPorts.forEach(
         (port, sources) -> ports.computeIfAbsent(sources, any -> new ArrayList<>()).add(port));
     List<Admission> admissions = new ArrayList<>();
-    ports.forEach(
-        (sources, numbers) ->
-            admissions.add(
-                new Admission(
-                    group.to,
-                    ports.size() == 1 ? group.purpose : group.purpose + "-" + numbers.get(0),
-                    numbers,
-                    List.copyOf(sources))));
+    ports.forEach((sources, numbers) ->
+        admissions.add(
+            new Admission(
+                group.to,
+                ports.size() == 1 ? group.purpose : group.purpose + "-" + numbers.get(0),
+                numbers,
+                List.copyOf(sources))));
     return admissions;
   }
 

@@ -27,11 +27,10 @@ public final class ExistingNamespaces {
       context.plan().workloads().stream()
           .map(WorkloadPlan::role)
           .map(context::namespace)
-          .forEach(
-              name ->
-                  Visible.of(() -> client.namespaces().withName(name).get())
-                      .value()
-                      .ifPresent(namespace -> seen.put(name, reader.apply(namespace))));
+          .forEach(name ->
+              Visible.of(() -> client.namespaces().withName(name).get())
+                  .value()
+                  .ifPresent(namespace -> seen.put(name, reader.apply(namespace))));
     }
     return seen;
   }

@@ -61,11 +61,10 @@ public final class MeshInspection {
         requested.collect(
             Collectors.groupingBy(ServedKind::apiVersion, TreeMap::new, Collectors.toSet()));
     return wanted.entrySet().stream()
-        .flatMap(
-            version ->
-                kinds(client.getApiResources(version.getKey()))
-                    .map(kind -> new ServedKind(version.getKey(), kind))
-                    .filter(version.getValue()::contains))
+        .flatMap(version ->
+            kinds(client.getApiResources(version.getKey()))
+                .map(kind -> new ServedKind(version.getKey(), kind))
+                .filter(version.getValue()::contains))
         .collect(Collectors.toSet());
   }
 

@@ -148,14 +148,13 @@ public final class MeshLint {
       map.getData().entrySet().stream()
           .filter(file -> file.getKey().endsWith(".cfg"))
           .filter(file -> !file.getValue().contains("quorumListenOnAllIPs=true"))
-          .forEach(
-              file ->
-                  addError(
-                      MeshCode.BIND_ADDRESS,
-                      named(map) + ".data[" + file.getKey() + "]",
-                      "the quorum listens only at the pod's address",
-                      "ZooKeeper's quorum ports listen only at the pod's address, but the sidecar forwards traffic to 127.0.0.1.",
-                      "set quorumListenOnAllIPs=true, or configure the mesh to forward traffic to the pod's address"));
+          .forEach(file ->
+              addError(
+                  MeshCode.BIND_ADDRESS,
+                  named(map) + ".data[" + file.getKey() + "]",
+                  "the quorum listens only at the pod's address",
+                  "ZooKeeper's quorum ports listen only at the pod's address, but the sidecar forwards traffic to 127.0.0.1.",
+                  "set quorumListenOnAllIPs=true, or configure the mesh to forward traffic to the pod's address"));
     }
   }
 

@@ -81,28 +81,27 @@ public record ObservedPod(
   public static Stream<MeshFinding> withoutSidecar(
       List<ObservedPod> pods, String sidecar, String restart) {
     return pods.stream()
-        .flatMap(
-            pod -> {
-              if (!pod.containers().contains(sidecar)) {
-                return Stream.of(
-                    MeshFinding.error(
-                        MeshCode.NOT_INJECTED,
-                        "Pod " + pod.name(),
-                        "no container '" + sidecar + "'",
-                        "The pod has no container '" + sidecar + "', so it runs outside the mesh.",
-                        restart));
-              }
-              return pod.ready().contains(sidecar)
-                  ? Stream.<MeshFinding>of()
-                  : Stream.of(
-                      MeshFinding.error(
-                          MeshCode.SIDECAR_NOT_READY,
-                          "Pod " + pod.name(),
-                          "container '" + sidecar + "' is not ready",
-                          "The sidecar container '"
-                              + sidecar
-                              + "' is not ready. It may have no configuration from the control plane yet.",
-                          "check the logs of the sidecar and of the control plane"));
-            });
+        .flatMap(pod -> {
+          if (!pod.containers().contains(sidecar)) {
+            return Stream.of(
+                MeshFinding.error(
+                    MeshCode.NOT_INJECTED,
+                    "Pod " + pod.name(),
+                    "no container '" + sidecar + "'",
+                    "The pod has no container '" + sidecar + "', so it runs outside the mesh.",
+                    restart));
+          }
+          return pod.ready().contains(sidecar)
+              ? Stream.<MeshFinding>of()
+              : Stream.of(
+                  MeshFinding.error(
+                      MeshCode.SIDECAR_NOT_READY,
+                      "Pod " + pod.name(),
+                      "container '" + sidecar + "' is not ready",
+                      "The sidecar container '"
+                          + sidecar
+                          + "' is not ready. It may have no configuration from the control plane yet.",
+                      "check the logs of the sidecar and of the control plane"));
+        });
   }
 }

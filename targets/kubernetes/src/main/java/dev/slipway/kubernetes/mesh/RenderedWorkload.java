@@ -100,13 +100,12 @@ public record RenderedWorkload(HasMetadata object, PodTemplateSpec template) {
             "liveness", Container::getLivenessProbe,
             "readiness", Container::getReadinessProbe,
             "startup", Container::getStartupProbe);
-    kinds.forEach(
-        (kind, probe) ->
-            probed.put(
-                kind,
-                pod().getContainers().stream()
-                    .filter(container -> isOfNetwork(Optional.ofNullable(probe.apply(container))))
-                    .toList()));
+    kinds.forEach((kind, probe) ->
+        probed.put(
+            kind,
+            pod().getContainers().stream()
+                .filter(container -> isOfNetwork(Optional.ofNullable(probe.apply(container))))
+                .toList()));
     return probed;
   }
 

@@ -82,16 +82,15 @@ final class ContributionConflicts {
       claims.add(part.by(), PodFieldConflicts.of(added));
       added.hostPorts().keySet().stream()
           .filter(port -> !ports.contains(port))
-          .forEach(
-              port ->
-                  impossible.add(
-                      "host port of "
-                          + port
-                          + ": "
-                          + part.by()
-                          + " refers to a container port that does not exist. The ports are "
-                          + String.join(", ", ports)
-                          + "."));
+          .forEach(port ->
+              impossible.add(
+                  "host port of "
+                      + port
+                      + ": "
+                      + part.by()
+                      + " refers to a container port that does not exist. The ports are "
+                      + String.join(", ", ports)
+                      + "."));
       if (!added.arguments().isEmpty() && !ImageEntrypoint.of(workload).takesArguments()) {
         impossible.add(
             "arguments: "

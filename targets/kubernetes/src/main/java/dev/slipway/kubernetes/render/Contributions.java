@@ -53,13 +53,10 @@ record Contributions(List<Part> parts) {
       parts.add(open(providers.of(exposedPort.exposure()), exposedPort, context));
     }
     SecurityPlan.of(context.plan())
-        .ifPresent(
-            security ->
-                parts.add(
-                    new Part(
-                        "security",
-                        new CredentialSecrets(security).contribution(context),
-                        Set.of())));
+        .ifPresent(security ->
+            parts.add(
+                new Part(
+                    "security", new CredentialSecrets(security).contribution(context), Set.of())));
     SaslSecret.of(context.plan())
         .ifPresent(secret -> parts.add(new Part("sasl", secret.contribution(), Set.of())));
     RemoteJmx.of(context)

@@ -46,27 +46,24 @@ final class FieldConflicts {
   }
 
   void add(String by, Stream<Claim> claims) {
-    claims.forEach(
-        claim ->
-            byPlace
-                .computeIfAbsent(claim.place(), place -> new LinkedHashMap<>())
-                .computeIfAbsent(
-                    claim.value(), value -> new Claimants(claim.text(), new ArrayList<>()))
-                .names()
-                .add(by));
+    claims.forEach(claim ->
+        byPlace
+            .computeIfAbsent(claim.place(), place -> new LinkedHashMap<>())
+            .computeIfAbsent(claim.value(), value -> new Claimants(claim.text(), new ArrayList<>()))
+            .names()
+            .add(by));
   }
 
   /** Returns the conflicts, one line each, with all sources that take part. */
   Stream<String> conflicts() {
     return byPlace.entrySet().stream()
         .filter(place -> place.getValue().size() > 1)
-        .map(
-            place ->
-                place.getKey()
-                    + ": "
-                    + place.getValue().values().stream()
-                        .map(Claimants::toString)
-                        .collect(Collectors.joining(", "))
-                    + ". These values conflict; keep only one.");
+        .map(place ->
+            place.getKey()
+                + ": "
+                + place.getValue().values().stream()
+                    .map(Claimants::toString)
+                    .collect(Collectors.joining(", "))
+                + ". These values conflict; keep only one.");
   }
 }

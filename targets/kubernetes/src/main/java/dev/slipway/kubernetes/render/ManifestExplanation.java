@@ -35,9 +35,8 @@ final class ManifestExplanation {
     }
     services
         .byService()
-        .forEach(
-            (service, added) ->
-                explanation.addIfAny(service, mesh.by(), PodFieldConflicts.ofMetadata(added)));
+        .forEach((service, added) ->
+            explanation.addIfAny(service, mesh.by(), PodFieldConflicts.ofMetadata(added)));
     for (Workload workload : workloads) {
       String subject = "pods of " + context.namespace(workload.role()) + "/" + workload.name();
       for (Part part : contributions.parts()) {
@@ -64,15 +63,13 @@ final class ManifestExplanation {
 
   private List<String> lines() {
     List<String> lines = new ArrayList<>();
-    bySubject.forEach(
-        (subject, adders) -> {
-          lines.add(subject);
-          adders.forEach(
-              (by, added) -> {
-                lines.add("  by " + by);
-                added.forEach(line -> lines.add("    " + line));
-              });
-        });
+    bySubject.forEach((subject, adders) -> {
+      lines.add(subject);
+      adders.forEach((by, added) -> {
+        lines.add("  by " + by);
+        added.forEach(line -> lines.add("    " + line));
+      });
+    });
     return lines;
   }
 }

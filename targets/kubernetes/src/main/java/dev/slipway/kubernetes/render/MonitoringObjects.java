@@ -214,9 +214,8 @@ final class MonitoringObjects {
   private Container container() {
     List<VolumeMount> mounts = new ArrayList<>();
     credentials()
-        .ifPresent(
-            secrets ->
-                mounts.add(Volumes.reading(CredentialSecrets.VOLUME, secrets.plan().folder())));
+        .ifPresent(secrets ->
+            mounts.add(Volumes.reading(CredentialSecrets.VOLUME, secrets.plan().folder())));
     if (!program.files().isEmpty()) {
       mounts.add(Volumes.reading(Volumes.CONFIG, CompanionProgram.FOLDER));
     }
@@ -247,12 +246,11 @@ final class MonitoringObjects {
   private List<Volume> volumes() {
     List<Volume> volumes = new ArrayList<>();
     credentials()
-        .ifPresent(
-            secrets ->
-                volumes.add(
-                    Volumes.volume(
-                        CredentialSecrets.VOLUME,
-                        new Mount.Source.OfSecret(secrets.ofUser(SecurityPlan.LAG_EXPORTER)))));
+        .ifPresent(secrets ->
+            volumes.add(
+                Volumes.volume(
+                    CredentialSecrets.VOLUME,
+                    new Mount.Source.OfSecret(secrets.ofUser(SecurityPlan.LAG_EXPORTER)))));
     if (!program.files().isEmpty()) {
       volumes.add(Volumes.ofConfigMap(Volumes.CONFIG, workload.name()));
     }

@@ -56,10 +56,9 @@ final class NetworkPolicyObjects {
 
   static List<HasMetadata> render(RenderContext context) {
     return context.plan().spec().networkPolicies().stream()
-        .flatMap(
-            policies ->
-                context.plan().members().stream()
-                    .map(member -> new NetworkPolicyObjects(context, policies, member).policy()))
+        .flatMap(policies ->
+            context.plan().members().stream()
+                .map(member -> new NetworkPolicyObjects(context, policies, member).policy()))
         .toList();
   }
 
@@ -73,12 +72,10 @@ final class NetworkPolicyObjects {
                     TreeMap::new,
                     Collectors.mapping(TrafficEdge::from, Collectors.toList())));
     Map<List<NetworkPolicyPeer>, Set<Integer>> portsOfSources = new LinkedHashMap<>();
-    clientsOfPorts.forEach(
-        (port, clients) ->
-            sources(port, clients)
-                .ifPresent(
-                    sources ->
-                        portsOfSources.computeIfAbsent(sources, any -> new TreeSet<>()).add(port)));
+    clientsOfPorts.forEach((port, clients) ->
+        sources(port, clients)
+            .ifPresent(sources ->
+                portsOfSources.computeIfAbsent(sources, any -> new TreeSet<>()).add(port)));
     // The proxies of a mesh authorize the connections to their own ports.
     context
         .plan()
@@ -200,12 +197,11 @@ final class NetworkPolicyObjects {
         .withFrom(sources)
         .withPorts(
             ports.stream()
-                .map(
-                    port ->
-                        new NetworkPolicyPortBuilder()
-                            .withProtocol("TCP")
-                            .withPort(new IntOrString(port))
-                            .build())
+                .map(port ->
+                    new NetworkPolicyPortBuilder()
+                        .withProtocol("TCP")
+                        .withPort(new IntOrString(port))
+                        .build())
                 .toList())
         .build();
   }

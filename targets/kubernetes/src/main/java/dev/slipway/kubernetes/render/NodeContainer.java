@@ -96,21 +96,19 @@ final class NodeContainer {
     workload
         .added()
         .serverOptions()
-        .forEach(
-            option ->
-                variables.merge(
-                    program.serverOptionsVariable(), option, (own, added) -> own + " " + added));
+        .forEach(option ->
+            variables.merge(
+                program.serverOptionsVariable(), option, (own, added) -> own + " " + added));
     workload
         .added()
         .environment()
-        .forEach(
-            (name, value) -> {
-              if (value instanceof Variable.Text added) {
-                variables.put(name, added.text());
-              } else {
-                fields.put(name, ((Variable.Field) value).path());
-              }
-            });
+        .forEach((name, value) -> {
+          if (value instanceof Variable.Text added) {
+            variables.put(name, added.text());
+          } else {
+            fields.put(name, ((Variable.Field) value).path());
+          }
+        });
     workload
         .pod()
         .environment()
@@ -118,10 +116,9 @@ final class NodeContainer {
             (name, value) -> variables.put(name, ownText(name) + VariableExpansion.escape(value)));
     workload.pod().mounts().stream()
         .filter(MountSpec::plugins)
-        .forEach(
-            mount ->
-                variables.merge(
-                    "CLASSPATH", mount.path() + "/*", (before, added) -> before + ":" + added));
+        .forEach(mount ->
+            variables.merge(
+                "CLASSPATH", mount.path() + "/*", (before, added) -> before + ":" + added));
     List<EnvVar> environment = new ArrayList<>();
     if (DataGuard.appliesTo(workload.plan())) {
       environment.add(
@@ -137,14 +134,12 @@ final class NodeContainer {
       variables.remove(variable.name());
       environment.add(PodTemplates.variable(variable));
     }
-    fields.forEach(
-        (name, path) -> {
-          variables.remove(name);
-          environment.add(field(name, path));
-        });
-    variables.forEach(
-        (name, value) ->
-            environment.add(new EnvVarBuilder().withName(name).withValue(value).build()));
+    fields.forEach((name, path) -> {
+      variables.remove(name);
+      environment.add(field(name, path));
+    });
+    variables.forEach((name, value) ->
+        environment.add(new EnvVarBuilder().withName(name).withValue(value).build()));
     return environment;
   }
 
@@ -205,14 +200,13 @@ final class NodeContainer {
   private List<ContainerPort> ports() {
     Map<String, Integer> hostPorts = workload.added().hostPorts();
     return Stream.concat(workload.plan().ports().stream(), workload.added().ports().stream())
-        .map(
-            port ->
-                new ContainerPortBuilder()
-                    .withName(port.name())
-                    .withContainerPort(port.number())
-                    .withHostPort(hostPorts.get(port.name()))
-                    .withProtocol("TCP")
-                    .build())
+        .map(port ->
+            new ContainerPortBuilder()
+                .withName(port.name())
+                .withContainerPort(port.number())
+                .withHostPort(hostPorts.get(port.name()))
+                .withProtocol("TCP")
+                .build())
         .distinct()
         .toList();
   }

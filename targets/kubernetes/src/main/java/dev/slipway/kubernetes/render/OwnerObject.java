@@ -283,13 +283,10 @@ public final class OwnerObject {
     try {
       Optional<ClusterPlan> plan =
           entry(object, PLAN)
-              .map(
-                  document ->
-                      PlanJson.of(json)
-                          .read(
-                              document,
-                              spec,
-                              (node, setting) -> ofNode(node, setting, spec, secrets)));
+              .map(document ->
+                  PlanJson.of(json)
+                      .read(
+                          document, spec, (node, setting) -> ofNode(node, setting, spec, secrets)));
       plan.flatMap(read -> read.workload(NodeRole.BROKER))
           .ifPresent(
               brokers -> requireOriginal(object, spec.name(), brokers.identity().namespace()));

@@ -95,12 +95,11 @@ final class PodFieldConflicts {
             : Stream.of();
     return Stream.of(
             ofUser(workload, NodeContainer.of(workload, context)).entrySet().stream()
-                .map(
-                    own ->
-                        new Claim(
-                            "variable " + own.getKey(),
-                            new Variable.Text(own.getValue()),
-                            Secrets.MASK)),
+                .map(own ->
+                    new Claim(
+                        "variable " + own.getKey(),
+                        new Variable.Text(own.getValue()),
+                        Secrets.MASK)),
             workload.placement().nodeSelector().entrySet().stream()
                 .map(label -> claim("node label", label.getKey(), label.getValue())),
             together)

@@ -82,13 +82,11 @@ final class SecretReferences {
     if (node instanceof ObjectNode object) {
       object
           .properties()
-          .forEach(
-              property ->
-                  SecretReference.of(property.getValue())
-                      .ifPresent(
-                          reference ->
-                              property.setValue(
-                                  TextNode.valueOf(reference.value(source).orElse(Secrets.MASK)))));
+          .forEach(property ->
+              SecretReference.of(property.getValue())
+                  .ifPresent(reference ->
+                      property.setValue(
+                          TextNode.valueOf(reference.value(source).orElse(Secrets.MASK)))));
     }
     node.forEach(child -> resolve(child, source));
   }

@@ -67,10 +67,9 @@ final class ServiceObjects {
   private static HasMetadata client(Workload workload, RenderContext context) {
     Set<Integer> ofPods =
         context.plan().listeners().stream()
-            .filter(
-                listener ->
-                    workload.role() == NodeRole.BROKER
-                        && listener.audience() == ListenerPlan.Audience.CLIENTS)
+            .filter(listener ->
+                workload.role() == NodeRole.BROKER
+                    && listener.audience() == ListenerPlan.Audience.CLIENTS)
             .map(ListenerPlan::port)
             .collect(Collectors.toSet());
     List<ServicePort> ports =

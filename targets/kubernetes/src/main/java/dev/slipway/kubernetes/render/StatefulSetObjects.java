@@ -95,11 +95,10 @@ final class StatefulSetObjects {
     workload
         .pod()
         .groupId()
-        .ifPresent(
-            id -> {
-              security.setRunAsGroup((long) id);
-              security.setFsGroup((long) id);
-            });
+        .ifPresent(id -> {
+          security.setRunAsGroup((long) id);
+          security.setFsGroup((long) id);
+        });
     return security;
   }
 

@@ -110,10 +110,8 @@ public interface MeshRenderer<M extends MeshSpec> extends Contributor<M> {
 
   private boolean prepares() {
     return Stream.of(getClass().getMethods())
-        .anyMatch(
-            method ->
-                method.getName().equals("prepare")
-                    && method.getDeclaringClass() != MeshRenderer.class);
+        .anyMatch(method ->
+            method.getName().equals("prepare") && method.getDeclaringClass() != MeshRenderer.class);
   }
 
   /**

@@ -121,10 +121,9 @@ public final class ProviderSource {
   public MonitoringRenderer monitoring() {
     return monitoring.stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                new MissingProviderException(
-                    "a renderer of monitoring(...)", "dev.slipway:slipway-monitoring"));
+        .orElseThrow(() ->
+            new MissingProviderException(
+                "a renderer of monitoring(...)", "dev.slipway:slipway-monitoring"));
   }
 
   /** Returns the additional {@linkplain Contributor#kinds() kinds} of objects for monitoring. */

@@ -122,12 +122,11 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
     return plan.companions().stream()
         .filter(companion -> companion.party().equals(member))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "A plug-in refers to the workload "
-                        + member
-                        + ", which the plan of this Kafka cluster doesn't have.\n  fix: pass a member of plan() to RenderContext"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "A plug-in refers to the workload "
+                    + member
+                    + ", which the plan of this Kafka cluster doesn't have.\n  fix: pass a member of plan() to RenderContext"));
   }
 
   /**

@@ -28,7 +28,8 @@ class WaysInTest {
               one()       uncertain  it is hidden
                                      fix: look
               hostPort()  not here   it is forbidden
-                                     fix: allow it""");
+                                     fix: allow it\
+            """);
   }
 
   @Test

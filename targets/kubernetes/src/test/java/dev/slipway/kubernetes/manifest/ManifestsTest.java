@@ -87,12 +87,10 @@ class ManifestsTest {
 
     assertThat(
             List.of(manifests.toYaml(), Files.readString(folder.resolve("3-configmap.n.a.b.yaml"))))
-        .allSatisfy(
-            yaml -> {
-              assertThat(yaml).doesNotContain(end);
-              assertThat(new KubernetesSerialization().unmarshal(yaml, ConfigMap.class))
-                  .isEqualTo(map);
-            });
+        .allSatisfy(yaml -> {
+          assertThat(yaml).doesNotContain(end);
+          assertThat(new KubernetesSerialization().unmarshal(yaml, ConfigMap.class)).isEqualTo(map);
+        });
   }
 
   private static Manifests manifests(List<HasMetadata> objects, List<String> header) {

@@ -76,11 +76,10 @@ class PatchesTest {
 
   @Test
   void refusesToRename() {
-    assertThatThrownBy(
-            () ->
-                Patches.none()
-                    .patch(ConfigMap.class, "a", a -> configMap("c"))
-                    .applyTo(OBJECTS, SERIALIZATION))
+    assertThatThrownBy(() ->
+            Patches.none()
+                .patch(ConfigMap.class, "a", a -> configMap("c"))
+                .applyTo(OBJECTS, SERIALIZATION))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("v1 ConfigMap n/c")
         .hasMessageContaining("fix: return v1 ConfigMap n/a");

@@ -181,11 +181,10 @@ class ConfigHashesTest {
     ClusterSpec spec =
         ClusterSpec.builder()
             .name("c")
-            .kraft(
-                kraft -> {
-                  kraft.controllers(controllers);
-                  customizer.accept(kraft);
-                })
+            .kraft(kraft -> {
+              kraft.controllers(controllers);
+              customizer.accept(kraft);
+            })
             .kafka(kafka -> kafka.brokers(brokers))
             .build();
     return Rendering.of(Planner.plan(spec, facts), Rendering.CURRENT, Patches.none());

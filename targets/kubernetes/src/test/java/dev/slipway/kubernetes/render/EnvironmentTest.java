@@ -89,11 +89,10 @@ class EnvironmentTest {
         ClusterSpec.builder()
             .name("c")
             .zookeeper(zookeeper -> zookeeper.servers(1))
-            .kafka(
-                kafka -> {
-                  kafka.brokers(1);
-                  customizer.accept(kafka);
-                }));
+            .kafka(kafka -> {
+              kafka.brokers(1);
+              customizer.accept(kafka);
+            }));
   }
 
   private static List<String> names(Manifests manifests) {

@@ -47,27 +47,22 @@ class OwnerObjectTest {
   private static ClusterSpec specWithSecrets(String secret) {
     return ClusterSpec.builder()
         .name("c")
-        .zookeeper(
-            zookeeper ->
-                zookeeper
-                    .servers(3)
-                    .setting("ssl.quorum.keyStore.password", secret)
-                    .pod(
-                        pod ->
-                            pod.environment("GREETING", secret)
-                                .environment("SERVER_JVMFLAGS", secret)))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(2)
-                    .setting("ssl.keystore.password", secret)
-                    .setting("listener.name.client.ssl.key.password", secret)
-                    .pod(
-                        pod ->
-                            pod.environment("GREETING", secret)
-                                .environment("EMPTY", "")
-                                .environment("KAFKA_OPTS", secret))
-                    .topic("t", topic -> topic.setting("retention.ms", "1000")))
+        .zookeeper(zookeeper ->
+            zookeeper
+                .servers(3)
+                .setting("ssl.quorum.keyStore.password", secret)
+                .pod(pod ->
+                    pod.environment("GREETING", secret).environment("SERVER_JVMFLAGS", secret)))
+        .kafka(kafka ->
+            kafka
+                .brokers(2)
+                .setting("ssl.keystore.password", secret)
+                .setting("listener.name.client.ssl.key.password", secret)
+                .pod(pod ->
+                    pod.environment("GREETING", secret)
+                        .environment("EMPTY", "")
+                        .environment("KAFKA_OPTS", secret))
+                .topic("t", topic -> topic.setting("retention.ms", "1000")))
         .namespaces(NamespacesSpec.of("c-zookeeper", "c-kafka"))
         .label("secret-of", "nobody")
         .build();
@@ -215,16 +210,15 @@ class OwnerObjectTest {
     assertThat(plan.describe()).doesNotContain(SECRET);
     assertThat(plan.spec().toString()).doesNotContain(SECRET);
     assertThat(plan.toString()).doesNotContain(SECRET);
-    assertThatThrownBy(
-            () ->
-                planned(
-                    specWithSecrets(SECRET).toBuilder()
-                        .kafka(
-                            specWithSecrets(SECRET).kafka().toBuilder()
-                                .setting("broker.id", "7")
-                                .setting("sasl.jaas.config", SECRET)
-                                .build())
-                        .build()))
+    assertThatThrownBy(() ->
+            planned(
+                specWithSecrets(SECRET).toBuilder()
+                    .kafka(
+                        specWithSecrets(SECRET).kafka().toBuilder()
+                            .setting("broker.id", "7")
+                            .setting("sasl.jaas.config", SECRET)
+                            .build())
+                    .build()))
         .isInstanceOf(InvalidPlanException.class)
         .message()
         .doesNotContain(SECRET);
@@ -305,11 +299,10 @@ class OwnerObjectTest {
   private static ClusterSpec withTopics(int count, IntFunction<String> names) {
     KafkaSpec.Builder kafka = KafkaSpec.builder().brokers(300);
     IntStream.range(0, count)
-        .forEach(
-            number ->
-                kafka.topic(
-                    names.apply(number),
-                    topic -> topic.partitions(10).setting("retention.ms", "1000")));
+        .forEach(number ->
+            kafka.topic(
+                names.apply(number),
+                topic -> topic.partitions(10).setting("retention.ms", "1000")));
     return ClusterSpec.builder()
         .name("c")
         .zookeeper(servers -> servers.servers(3))

@@ -75,14 +75,11 @@ class PodOptionsTest {
   @Test
   void putsPluginsOnClassPath() {
     var pod =
-        pod(
-            kafka ->
-                kafka.pod(
-                    options ->
-                        options
-                            .mount(
-                                MountSpec.image("example.com/authorizer:1", "/mnt/a/").asPlugins())
-                            .mount(MountSpec.claim("jars", "/mnt/b").asPlugins())));
+        pod(kafka ->
+            kafka.pod(options ->
+                options
+                    .mount(MountSpec.image("example.com/authorizer:1", "/mnt/a/").asPlugins())
+                    .mount(MountSpec.claim("jars", "/mnt/b").asPlugins())));
 
     assertThat(pod.getContainers().get(0).getEnv())
         .extracting(EnvVar::getValue)
@@ -98,15 +95,13 @@ class PodOptionsTest {
                 ClusterSpec.builder()
                     .name("c")
                     .quorum(new CombinedKraft())
-                    .kafka(
-                        kafka ->
-                            kafka
-                                .brokers(1)
-                                .version("4.3.1")
-                                .pod(
-                                    pod ->
-                                        pod.logLevel("kafka.request.logger", "debug")
-                                            .logLevel("root", "WARN")))
+                    .kafka(kafka ->
+                        kafka
+                            .brokers(1)
+                            .version("4.3.1")
+                            .pod(pod ->
+                                pod.logLevel("kafka.request.logger", "debug")
+                                    .logLevel("root", "WARN")))
                     .build(),
                 KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build()),
             Rendering.CURRENT,

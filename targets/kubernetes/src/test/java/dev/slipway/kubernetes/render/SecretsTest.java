@@ -21,14 +21,13 @@ class SecretsTest {
     return ClusterSpec.builder()
         .name("c")
         .zookeeper(zookeeper -> zookeeper.servers(1))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .setting("ssl.keystore.password", "swordfish")
-                    .setting("num.io.threads", "16")
-                    .pod(pod -> pod.environment("GREETING", "marlin"))
-                    .topic("t", topic -> topic.setting("retention.ms", "1000")));
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .setting("ssl.keystore.password", "swordfish")
+                .setting("num.io.threads", "16")
+                .pod(pod -> pod.environment("GREETING", "marlin"))
+                .topic("t", topic -> topic.setting("retention.ms", "1000")));
   }
 
   @Test

@@ -101,11 +101,8 @@ public final class ArchiveDump {
         return false;
       }
       ProcessHandle.of(requester)
-          .ifPresent(
-              jvm ->
-                  jvm.onExit()
-                      .completeOnTimeout(jvm, delay.toMillis(), TimeUnit.MILLISECONDS)
-                      .join());
+          .ifPresent(jvm ->
+              jvm.onExit().completeOnTimeout(jvm, delay.toMillis(), TimeUnit.MILLISECONDS).join());
       return run();
     }
   }

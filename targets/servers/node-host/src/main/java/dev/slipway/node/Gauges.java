@@ -20,11 +20,10 @@ final class Gauges {
     MetricsRegistry registry = KafkaYammerMetrics.defaultRegistry();
     registry
         .allMetrics()
-        .forEach(
-            (name, metric) -> {
-              if (metric instanceof Gauge) {
-                registry.removeMetric(name);
-              }
-            });
+        .forEach((name, metric) -> {
+          if (metric instanceof Gauge) {
+            registry.removeMetric(name);
+          }
+        });
   }
 }

@@ -101,11 +101,10 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
     }
     // These versions wait five minutes for the controller.
     controlledShutdown()
-        .ifPresent(
-            shutdown -> {
-              Future<?> unused =
-                  shutdown.completeOnTimeout(null, handover.toMillis(), TimeUnit.MILLISECONDS);
-            });
+        .ifPresent(shutdown -> {
+          Future<?> unused =
+              shutdown.completeOnTimeout(null, handover.toMillis(), TimeUnit.MILLISECONDS);
+        });
     broker.shutdown();
   }
 

@@ -202,20 +202,19 @@ final class ServerRun {
   Future<?> discard() {
     boolean runs = !ending.getAndSet(true) || isFlushed;
     FutureTask<?> task =
-        new FutureTask<>(
-            () -> {
-              threads.log().discard();
-              if (!started.isDone()) {
-                stop();
-              } else if (runs) {
-                server.discard();
-              }
-              threads.release();
-              if (KafkaAdaptation.isEnabled()) {
-                server.releaseFiles();
-              }
-              return true;
-            });
+        new FutureTask<>(() -> {
+          threads.log().discard();
+          if (!started.isDone()) {
+            stop();
+          } else if (runs) {
+            server.discard();
+          }
+          threads.release();
+          if (KafkaAdaptation.isEnabled()) {
+            server.releaseFiles();
+          }
+          return true;
+        });
     new Thread(threads, task, id + "-stop").start();
     return task;
   }

@@ -114,11 +114,10 @@ final class ZooKeeperServer implements HostedServer {
           .matcher(status.answer())
           .results()
           .findFirst()
-          .map(
-              found ->
-                  new Contacts(
-                      Long.parseLong(found.group(1)) - 1,
-                      HexFormat.fromHexDigitsToLong(found.group(2))));
+          .map(found ->
+              new Contacts(
+                  Long.parseLong(found.group(1)) - 1,
+                  HexFormat.fromHexDigitsToLong(found.group(2))));
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
     }

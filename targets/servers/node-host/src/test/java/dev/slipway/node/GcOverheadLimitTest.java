@@ -11,14 +11,13 @@ class GcOverheadLimitTest {
   private static int exceededAfter(int collectionsPerSecond, int millisPerSecond, double used) {
     GcOverheadLimit limit = new GcOverheadLimit();
     return IntStream.range(0, 60)
-        .filter(
-            second ->
-                limit.isExceeded(
-                    new GcOverheadLimit.Sample(
-                        1000L * second,
-                        (long) collectionsPerSecond * second,
-                        (long) millisPerSecond * second,
-                        used)))
+        .filter(second ->
+            limit.isExceeded(
+                new GcOverheadLimit.Sample(
+                    1000L * second,
+                    (long) collectionsPerSecond * second,
+                    (long) millisPerSecond * second,
+                    used)))
         .findFirst()
         .orElse(-1);
   }

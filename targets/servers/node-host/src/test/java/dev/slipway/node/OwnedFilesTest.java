@@ -18,17 +18,16 @@ class OwnedFilesTest {
     Files.createDirectories(folder.resolve("data"));
     CountDownLatch writing = new CountDownLatch(1);
     Thread writer =
-        new Thread(
-            () -> {
-              for (int i = 0; Files.exists(folder); i++) {
-                try {
-                  Files.writeString(folder.resolve("data/" + i), "x");
-                  writing.countDown();
-                } catch (IOException gone) {
-                  return;
-                }
-              }
-            });
+        new Thread(() -> {
+          for (int i = 0; Files.exists(folder); i++) {
+            try {
+              Files.writeString(folder.resolve("data/" + i), "x");
+              writing.countDown();
+            } catch (IOException gone) {
+              return;
+            }
+          }
+        });
     writer.start();
     writing.await();
     OwnedFiles owned = new OwnedFiles();

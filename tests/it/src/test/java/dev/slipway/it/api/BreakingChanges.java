@@ -82,14 +82,13 @@ final class BreakingChanges {
 
   private List<String> find() {
     return released.entrySet().stream()
-        .flatMap(
-            entry -> {
-              String name = entry.getKey();
-              Type now = present.get(name);
-              return now == null
-                  ? Stream.of(name + ": removed")
-                  : changes(name, entry.getValue(), now).map(change -> name + ": " + change);
-            })
+        .flatMap(entry -> {
+          String name = entry.getKey();
+          Type now = present.get(name);
+          return now == null
+              ? Stream.of(name + ": removed")
+              : changes(name, entry.getValue(), now).map(change -> name + ": " + change);
+        })
         .toList();
   }
 
@@ -142,9 +141,8 @@ final class BreakingChanges {
     return withInherited(name, present).stream()
         .filter(member -> member.contains("abstract ") && !member.endsWith(" default"))
         .filter(member -> !known.contains(member))
-        .filter(
-            member ->
-                !known.contains(member.replaceFirst("(Class<\\? extends [\\w.]+)>", "$1<?>>")))
+        .filter(member ->
+            !known.contains(member.replaceFirst("(Class<\\? extends [\\w.]+)>", "$1<?>>")))
         .map(member -> "implementations lack " + member);
   }
 

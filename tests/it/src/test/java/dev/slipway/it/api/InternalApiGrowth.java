@@ -22,10 +22,9 @@ final class InternalApiGrowth {
     return ApiDifference.between(withoutDeprecation(released), withoutDeprecation(present)).stream()
         .filter(line -> line.startsWith("+ "))
         .map(line -> line.substring("+ ".length()))
-        .filter(
-            line ->
-                internal.stream()
-                    .anyMatch(type -> type(line).equals(type) || line.startsWith(type + "$")))
+        .filter(line ->
+            internal.stream()
+                .anyMatch(type -> type(line).equals(type) || line.startsWith(type + "$")))
         .toList();
   }
 

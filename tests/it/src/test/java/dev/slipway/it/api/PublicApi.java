@@ -253,16 +253,15 @@ final class PublicApi {
       return "";
     }
     return Stream.of(parameters)
-        .map(
-            parameter -> {
-              String bounds =
-                  Stream.of(parameter.getAnnotatedBounds())
-                      .map(PublicApi::text)
-                      .collect(Collectors.joining(" & "));
-              return bounds.equals("Object")
-                  ? parameter.getName()
-                  : parameter.getName() + " extends " + bounds;
-            })
+        .map(parameter -> {
+          String bounds =
+              Stream.of(parameter.getAnnotatedBounds())
+                  .map(PublicApi::text)
+                  .collect(Collectors.joining(" & "));
+          return bounds.equals("Object")
+              ? parameter.getName()
+              : parameter.getName() + " extends " + bounds;
+        })
         .collect(Collectors.joining(", ", "<", ">"));
   }
 

@@ -24,10 +24,8 @@ record PublishedModule(String name, Path classes) {
         ARTIFACT.matcher(Files.readString(BOM)).results().map(found -> found.group(1)).toList();
     return Modules.product().stream()
         .filter(folder -> Files.isDirectory(folder.resolve("src/main/java")))
-        .map(
-            folder ->
-                new PublishedModule(
-                    folder.getFileName().toString(), folder.resolve("target/classes")))
+        .map(folder ->
+            new PublishedModule(folder.getFileName().toString(), folder.resolve("target/classes")))
         .filter(module -> published.contains(module.name))
         .sorted((one, other) -> one.name.compareTo(other.name))
         .toList();

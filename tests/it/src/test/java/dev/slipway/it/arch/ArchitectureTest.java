@@ -161,11 +161,10 @@ class ArchitectureTest {
 
     assertThat(Leaks.class.getClasses())
         .isNotEmpty()
-        .allSatisfy(
-            type ->
-                assertThat(violations)
-                    .as(type.getSimpleName())
-                    .anyMatch(line -> line.startsWith(type.getName() + " exposes ")));
+        .allSatisfy(type ->
+            assertThat(violations)
+                .as(type.getSimpleName())
+                .anyMatch(line -> line.startsWith(type.getName() + " exposes ")));
   }
 
   @Test
@@ -199,11 +198,10 @@ class ArchitectureTest {
   void hidesInternalTypesInJavadoc() {
     assertThat(Codebase.sources())
         .filteredOn(source -> !source.className().contains(".internal."))
-        .allSatisfy(
-            source ->
-                assertThat(source.text().contains("* @hidden"))
-                    .as(source.className())
-                    .isEqualTo(source.text().contains("@API(status = API.Status.INTERNAL)")));
+        .allSatisfy(source ->
+            assertThat(source.text().contains("* @hidden"))
+                .as(source.className())
+                .isEqualTo(source.text().contains("@API(status = API.Status.INTERNAL)")));
   }
 
   @Test
@@ -231,9 +229,8 @@ class ArchitectureTest {
   void listsOnlyClassesThatWriteToKafka() {
     assertThat(
             CLASSES.stream()
-                .filter(
-                    type ->
-                        type.getAccessesFromSelf().stream().anyMatch(WriteRules::avoidsAdmission))
+                .filter(type ->
+                    type.getAccessesFromSelf().stream().anyMatch(WriteRules::avoidsAdmission))
                 .map(type -> type.getName().replaceAll("\\$.*", "")))
         .containsAll(WriteRules.KAFKA_WRITERS);
   }

@@ -25,12 +25,11 @@ class CommentsTest {
     assertThat(sources).hasSizeGreaterThan(500);
     assertThat(
             sources.stream()
-                .flatMap(
-                    source ->
-                        REFUSED
-                            .matcher(source.text())
-                            .results()
-                            .map(comment -> source.className() + ": " + comment.group())))
+                .flatMap(source ->
+                    REFUSED
+                        .matcher(source.text())
+                        .results()
+                        .map(comment -> source.className() + ": " + comment.group())))
         .isEmpty();
   }
 

@@ -66,16 +66,13 @@ final class InternalApi {
    */
   static Stream<String> leaks(JavaClass type) {
     return withHiddenSupertypes(type)
-        .flatMap(
-            owner ->
-                Stream.concat(
-                    leaks(type, owner.getName(), declarationTypes(owner)),
-                    owner.getMembers().stream()
-                        .filter(InternalApi::isVisible)
-                        .filter(
-                            member -> owner.equals(type) || !(member instanceof JavaConstructor))
-                        .flatMap(
-                            member -> leaks(type, member.getFullName(), signatureTypes(member)))))
+        .flatMap(owner ->
+            Stream.concat(
+                leaks(type, owner.getName(), declarationTypes(owner)),
+                owner.getMembers().stream()
+                    .filter(InternalApi::isVisible)
+                    .filter(member -> owner.equals(type) || !(member instanceof JavaConstructor))
+                    .flatMap(member -> leaks(type, member.getFullName(), signatureTypes(member)))))
         .distinct();
   }
 

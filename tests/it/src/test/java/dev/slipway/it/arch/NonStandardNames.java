@@ -61,10 +61,9 @@ final class NonStandardNames extends ArchCondition<JavaClass> {
             .map(JavaMember::getName)
             .filter(name -> !name.contains("$"));
     Stream.concat(Stream.of(type.getPackageName(), type.getSimpleName()), members)
-        .filter(
-            name ->
-                !released.contains(name)
-                    && (WORDS.matcher(words(name)).find() || LIMITS.matcher(name).find()))
+        .filter(name ->
+            !released.contains(name)
+                && (WORDS.matcher(words(name)).find() || LIMITS.matcher(name).find()))
         .forEach(
             name -> events.add(SimpleConditionEvent.violated(type, type.getName() + ": " + name)));
   }

@@ -50,11 +50,10 @@ final class PackageReport {
   /** Returns the sets of packages that depend on each other, directly or indirectly. */
   Set<Set<String>> cycles() {
     return packages.keySet().stream()
-        .map(
-            name ->
-                reached(name).stream()
-                    .filter(other -> reached(other).contains(name))
-                    .collect(Collectors.<String, Set<String>>toCollection(TreeSet::new)))
+        .map(name ->
+            reached(name).stream()
+                .filter(other -> reached(other).contains(name))
+                .collect(Collectors.<String, Set<String>>toCollection(TreeSet::new)))
         .filter(cycle -> !cycle.isEmpty())
         .collect(Collectors.toSet());
   }
@@ -74,13 +73,12 @@ final class PackageReport {
   /** Returns a table with one line for each package and one for each cycle. */
   String table() {
     return packages.entrySet().stream()
-            .map(
-                entry ->
-                    "%-45s %3d classes, %3d public%n"
-                        .formatted(
-                            entry.getKey(),
-                            entry.getValue().size(),
-                            publicClasses(entry.getValue()).size()))
+            .map(entry ->
+                "%-45s %3d classes, %3d public%n"
+                    .formatted(
+                        entry.getKey(),
+                        entry.getValue().size(),
+                        publicClasses(entry.getValue()).size()))
             .collect(Collectors.joining())
         + cycles().stream()
             .map(cycle -> "cycle: " + cycle + "\n")

@@ -398,9 +398,8 @@ final class Rules {
                 public void check(JavaClass internal, ConditionEvents events) {
                   internal.getDirectDependenciesToSelf().stream()
                       .filter(use -> !InternalApi.mayUse(use.getOriginClass(), internal))
-                      .forEach(
-                          use ->
-                              events.add(SimpleConditionEvent.violated(use, use.getDescription())));
+                      .forEach(use ->
+                          events.add(SimpleConditionEvent.violated(use, use.getDescription())));
                 }
               })
           .allowEmptyShould(true);
@@ -642,11 +641,10 @@ final class Rules {
                 public void check(JavaField field, ConditionEvents events) {
                   if (!ALLOWED_STATIC_STATE.contains(field.getFullName())) {
                     StaticState.of(field)
-                        .ifPresent(
-                            state ->
-                                events.add(
-                                    SimpleConditionEvent.violated(
-                                        field, field.getFullName() + " can change: " + state)));
+                        .ifPresent(state ->
+                            events.add(
+                                SimpleConditionEvent.violated(
+                                    field, field.getFullName() + " can change: " + state)));
                   }
                 }
               })

@@ -28,10 +28,8 @@ abstract class SafetyClassesTestBase {
     List<String> refusing =
         Codebase.classes().stream()
             // That package only defines the codes.
-            .filter(
-                type ->
-                    !type.getPackageName().equals(FailureCode.class.getPackageName())
-                        && refuses(type))
+            .filter(type ->
+                !type.getPackageName().equals(FailureCode.class.getPackageName()) && refuses(type))
             .map(type -> type.getName().replaceFirst("\\$.*", ""))
             .toList();
 
@@ -43,10 +41,9 @@ abstract class SafetyClassesTestBase {
 
   private static boolean refuses(JavaClass type) {
     return type.getFieldAccessesFromSelf().stream()
-        .anyMatch(
-            access ->
-                access.getTargetOwner().isEquivalentTo(FailureCode.class)
-                    && REFUSALS.stream().anyMatch(code -> code.name().equals(access.getName())));
+        .anyMatch(access ->
+            access.getTargetOwner().isEquivalentTo(FailureCode.class)
+                && REFUSALS.stream().anyMatch(code -> code.name().equals(access.getName())));
   }
 
   @Test

@@ -90,12 +90,11 @@ final class StaticState {
 
   private Stream<Optional<String>> assigned(String field) {
     return instructions(method -> method.name.equals("<clinit>"))
-        .filter(
-            one ->
-                one.getOpcode() == Opcodes.PUTSTATIC
-                    && one instanceof FieldInsnNode put
-                    && put.owner.equals(owner.name)
-                    && put.name.equals(field))
+        .filter(one ->
+            one.getOpcode() == Opcodes.PUTSTATIC
+                && one instanceof FieldInsnNode put
+                && put.owner.equals(owner.name)
+                && put.name.equals(field))
         .map(put -> state(before(put)));
   }
 

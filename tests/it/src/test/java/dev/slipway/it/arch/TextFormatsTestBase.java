@@ -36,19 +36,17 @@ abstract class TextFormatsTestBase {
    */
   private static Stream<Class<?>> specs() {
     return Codebase.classes().stream()
-        .filter(
-            type ->
-                type.getPackageName().equals(MODEL)
-                    || type.isAssignableTo(ExposureSpec.class)
-                    || type.isAssignableTo(MeshSpec.class))
+        .filter(type ->
+            type.getPackageName().equals(MODEL)
+                || type.isAssignableTo(ExposureSpec.class)
+                || type.isAssignableTo(MeshSpec.class))
         .filter(type -> !type.getPackageName().startsWith("dev.slipway.it"))
         .<Class<?>>map(JavaClass::reflect)
-        .filter(
-            type ->
-                type.isRecord()
-                    || ExposureSpec.class.isAssignableFrom(type)
-                    || MeshSpec.class.isAssignableFrom(type)
-                    || (type.getSimpleName().startsWith("Immutable") && !type.isMemberClass()))
+        .filter(type ->
+            type.isRecord()
+                || ExposureSpec.class.isAssignableFrom(type)
+                || MeshSpec.class.isAssignableFrom(type)
+                || (type.getSimpleName().startsWith("Immutable") && !type.isMemberClass()))
         .filter(type -> !type.getSimpleName().matches("SpecText|SpecAttribute"));
   }
 

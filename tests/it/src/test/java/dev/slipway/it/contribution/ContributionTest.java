@@ -149,9 +149,8 @@ class ContributionTest {
     return manifests
         .objects(StatefulSet.class)
         .map(set -> set.getSpec().getTemplate().getMetadata().getAnnotations())
-        .flatMap(
-            annotations ->
-                Stream.of(annotations.get(Labels.CONFIG_HASH), annotations.get(Labels.NODE_HASHES)))
+        .flatMap(annotations ->
+            Stream.of(annotations.get(Labels.CONFIG_HASH), annotations.get(Labels.NODE_HASHES)))
         .toList();
   }
 
@@ -164,10 +163,9 @@ class ContributionTest {
     Manifests manifests = KubernetesRenderer.render(plan, VERSION, providers);
 
     assertThat(pod(manifests, "kafka-broker").getContainers().get(0).getEnv())
-        .anyMatch(
-            variable ->
-                variable.getName().equals("KAFKA_OPTS")
-                    && variable.getValue().matches(".*-javaagent:\\S+ -Dmine=1"));
+        .anyMatch(variable ->
+            variable.getName().equals("KAFKA_OPTS")
+                && variable.getValue().matches(".*-javaagent:\\S+ -Dmine=1"));
     new StoredStateCheck(plan, manifests).check(VERSION, providers);
   }
 
@@ -219,11 +217,10 @@ class ContributionTest {
   @Test
   void reportsAllConflicts() {
     ClusterSpec.Builder spec =
-        cluster(
-                kafka ->
-                    kafka
-                        .placement(placement -> placement.antiAffinity(AntiAffinity.NONE))
-                        .pod(pod -> pod.environment("HOST_IP", "10.0.0.1")))
+        cluster(kafka ->
+                kafka
+                    .placement(placement -> placement.antiAffinity(AntiAffinity.NONE))
+                    .pod(pod -> pod.environment("HOST_IP", "10.0.0.1")))
             .listener(ListenerSpec.builder().name("hosts").exposure(HOST_PORT).build())
             .listener(ListenerSpec.builder().name("metrics").exposure(AGENT).build())
             .listener(

@@ -140,11 +140,10 @@ final class BrokerCounts {
     try (KafkaConsumer<String, String> consumer =
         Clients.consumer(kafka.bootstrapServers(), GROUP)) {
       consumer.subscribe(topics);
-      Until.met(
-          () -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
-            return read.size() >= topics.size() * PARTITIONS;
-          });
+      Until.met(() -> {
+        consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
+        return read.size() >= topics.size() * PARTITIONS;
+      });
       consumer.commitSync(Until.LIMIT);
       assertThat(read).hasSize(topics.size() * PARTITIONS).containsOnly(value);
     }

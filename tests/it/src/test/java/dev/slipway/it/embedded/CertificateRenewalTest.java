@@ -151,14 +151,13 @@ class CertificateRenewalTest {
       try (ClusterAdmin admin =
           ClusterAdmin.Factory.load()
               .open(new Door("CLIENT", client.security(), List.of(address)))) {
-        assertThatThrownBy(
-                () ->
-                    new CertificateReloader(plan, access, admin)
-                        .reload(
-                            former.with(Map.of(file, withoutKey)),
-                            former,
-                            stored::add,
-                            Duration.ofSeconds(1)))
+        assertThatThrownBy(() ->
+                new CertificateReloader(plan, access, admin)
+                    .reload(
+                        former.with(Map.of(file, withoutKey)),
+                        former,
+                        stored::add,
+                        Duration.ofSeconds(1)))
             .isInstanceOf(NotReadyException.class)
             .satisfies(hasCode(FailureCode.CREDENTIALS_UNAVAILABLE))
             .hasMessageContainingAll(

@@ -27,12 +27,11 @@ class ChangedPasswordTest {
                     cluster("passwords")
                         .kraft()
                         .kafka(1)
-                        .secured(
-                            security ->
-                                security
-                                    .listener("client", Authentication.SCRAM_SHA_512)
-                                    .user("billing", user -> user.produce("orders"))
-                                    .user("reports", user -> user.consume("orders")))
+                        .secured(security ->
+                            security
+                                .listener("client", Authentication.SCRAM_SHA_512)
+                                .user("billing", user -> user.produce("orders"))
+                                .user("reports", user -> user.consume("orders")))
                         .build());
         Admin admin = Admin.create(kafka.clientSettings())) {
       kafka.verify().orThrow();

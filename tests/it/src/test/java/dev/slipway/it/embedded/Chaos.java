@@ -75,16 +75,13 @@ final class Chaos {
     Consumer<KafkaSpec.Builder> topics =
         kafka ->
             List.of(Victim.values())
-                .forEach(
-                    victim ->
-                        kafka.topic(victim.name(), topic -> topic.partitions(Traffic.PARTITIONS)));
+                .forEach(victim ->
+                    kafka.topic(victim.name(), topic -> topic.partitions(Traffic.PARTITIONS)));
     return mode == MetadataMode.ZOOKEEPER
         ? ShortSessionTimeout.cluster("chaos", SERVERS, BROKERS, topics)
         : mode.begin("chaos", SERVERS)
-            .kafka(
-                kafka ->
-                    topics.accept(
-                        kafka.brokers(BROKERS).setting("broker.session.timeout.ms", "2000")))
+            .kafka(kafka ->
+                topics.accept(kafka.brokers(BROKERS).setting("broker.session.timeout.ms", "2000")))
             .expose(nodePortPerBroker())
             .build();
   }

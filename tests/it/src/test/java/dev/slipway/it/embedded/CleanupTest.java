@@ -95,11 +95,10 @@ class CleanupTest {
     Until.met(() -> processes.stream().noneMatch(OtherJvm::isRunning));
     Until.met(() -> files().isEmpty());
     // The last threads of a process may close its sockets shortly after it is reported as ended.
-    Until.met(
-        () ->
-            Arrays.stream(addresses.split(",", -1))
-                .map(address -> Integer.parseInt(address.replace("127.0.0.1:", "")))
-                .allMatch(FreePorts::isFree));
+    Until.met(() ->
+        Arrays.stream(addresses.split(",", -1))
+            .map(address -> Integer.parseInt(address.replace("127.0.0.1:", "")))
+            .allMatch(FreePorts::isFree));
   }
 
   private List<Path> files() throws IOException {

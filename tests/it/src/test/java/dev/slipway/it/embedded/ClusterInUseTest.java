@@ -98,11 +98,10 @@ class ClusterInUseTest {
               Map.of(
                   new ConfigResource(ConfigResource.Type.BROKER, broker),
                   Stream.of("leader", "follower")
-                      .map(
-                          side ->
-                              new AlterConfigOp(
-                                  new ConfigEntry(side + ".replication.throttled.rate", "10"),
-                                  AlterConfigOp.OpType.SET))
+                      .map(side ->
+                          new AlterConfigOp(
+                              new ConfigEntry(side + ".replication.throttled.rate", "10"),
+                              AlterConfigOp.OpType.SET))
                       .toList()))
           .all()
           .get();

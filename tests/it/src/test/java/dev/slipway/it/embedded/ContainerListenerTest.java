@@ -45,11 +45,10 @@ class ContainerListenerTest {
 
   @Test
   void refusesSecuredCluster() {
-    assertThatThrownBy(
-            () ->
-                EmbeddedTarget.create()
-                    .reachableFromContainers("host.docker.internal")
-                    .deploy(cluster("closed").kraft().kafka(1).secured().build()))
+    assertThatThrownBy(() ->
+            EmbeddedTarget.create()
+                .reachableFromContainers("host.docker.internal")
+                .deploy(cluster("closed").kraft().kafka(1).secured().build()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("is secured");
   }

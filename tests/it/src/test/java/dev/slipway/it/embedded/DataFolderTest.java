@@ -272,21 +272,16 @@ class DataFolderTest {
     ClusterSpec first =
         cluster("kept")
             .kraft()
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .topic("orders", topic -> topic.setting("retention.ms", "1000000")))
+            .kafka(kafka ->
+                kafka.brokers(1).topic("orders", topic -> topic.setting("retention.ms", "1000000")))
             .build();
     kept.deploy(first).close();
     ClusterSpec second =
         cluster(first)
-            .kafka(
-                kafka ->
-                    kafka.topic(
-                        "orders",
-                        topic ->
-                            topic.partitions(3).replicas(1).setting("cleanup.policy", "compact")))
+            .kafka(kafka ->
+                kafka.topic(
+                    "orders",
+                    topic -> topic.partitions(3).replicas(1).setting("cleanup.policy", "compact")))
             .build();
 
     try (EmbeddedDeployment kafka = kept.deploy(second)) {
@@ -301,11 +296,10 @@ class DataFolderTest {
     Files.createDirectories(own.resolve("tls"));
     Path file = Files.writeString(own.resolve(name), "mine");
 
-    assertThatThrownBy(
-            () ->
-                EmbeddedTarget.create()
-                    .dataIn(own)
-                    .deploy(cluster("own").kraft().kafka(1).secured().build()))
+    assertThatThrownBy(() ->
+            EmbeddedTarget.create()
+                .dataIn(own)
+                .deploy(cluster("own").kraft().kafka(1).secured().build()))
         .hasMessageContainingAll("would replace", file.getFileName().toString());
 
     assertThat(file).hasContent("mine");

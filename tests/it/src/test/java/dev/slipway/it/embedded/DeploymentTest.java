@@ -42,19 +42,18 @@ class DeploymentTest {
   private static final ClusterSpec SPEC =
       cluster("orders")
           .zookeeper(zookeeper -> zookeeper.servers(3).chroot("/shop/orders"))
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(3)
-                      .topic(
-                          "placed",
-                          topic ->
-                              topic
-                                  .partitions(6)
-                                  .replicas(2)
-                                  .setting("min.insync.replicas", "1")
-                                  .setting("retention.ms", "60000"))
-                      .topic("shipped"))
+          .kafka(kafka ->
+              kafka
+                  .brokers(3)
+                  .topic(
+                      "placed",
+                      topic ->
+                          topic
+                              .partitions(6)
+                              .replicas(2)
+                              .setting("min.insync.replicas", "1")
+                              .setting("retention.ms", "60000"))
+                  .topic("shipped"))
           .expose(nodePortPerBroker().from(BASE))
           .build();
 
@@ -158,11 +157,10 @@ class DeploymentTest {
             e -> {
               assertThat(e.problems())
                   .singleElement()
-                  .satisfies(
-                      problem -> {
-                        assertThat(problem.code()).isEqualTo(ProblemCode.PORT_TAKEN);
-                        assertThat(problem.value()).isEqualTo(Integer.toString(BASE + 2));
-                      });
+                  .satisfies(problem -> {
+                    assertThat(problem.code()).isEqualTo(ProblemCode.PORT_TAKEN);
+                    assertThat(problem.value()).isEqualTo(Integer.toString(BASE + 2));
+                  });
               assertThat(e).hasMessageContaining("Cluster 'second'");
             });
   }
@@ -192,11 +190,10 @@ class DeploymentTest {
   void reportsLogFilesAndStartupPhases() {
     assertThat(kafka.nodes())
         .hasSize(6)
-        .allSatisfy(
-            node -> {
-              assertThat(node.log()).startsWith(kafka.folder()).isNotEmptyFile();
-              assertThat(node.state()).isEqualTo(EmbeddedNode.State.RUNNING);
-            });
+        .allSatisfy(node -> {
+          assertThat(node.log()).startsWith(kafka.folder()).isNotEmptyFile();
+          assertThat(node.state()).isEqualTo(EmbeddedNode.State.RUNNING);
+        });
     assertThat(kafka.phases()).isNotEmpty().allMatch(phase -> !phase.took().isNegative());
   }
 

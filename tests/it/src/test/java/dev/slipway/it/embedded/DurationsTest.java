@@ -88,10 +88,9 @@ class DurationsTest {
                     .filter(type -> !type.getPackageName().equals("dev.slipway.testing"))
                     .flatMap(type -> type.getMethods().stream())
                     .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
-                    .filter(
-                        method ->
-                            method.getRawParameterTypes().stream()
-                                .anyMatch(type -> type.isEquivalentTo(Duration.class)))
+                    .filter(method ->
+                        method.getRawParameterTypes().stream()
+                            .anyMatch(type -> type.isEquivalentTo(Duration.class)))
                     .map(DurationsTest::qualifiedName)
                     // Overloads call each other with the same limit.
                     .distinct())

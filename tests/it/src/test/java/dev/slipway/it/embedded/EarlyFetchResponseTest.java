@@ -161,12 +161,11 @@ class EarlyFetchResponseTest {
 
   private static ClusterSpec spec(String version, MetadataMode mode, int count) {
     return mode.begin("early", 1)
-        .kafka(
-            brokers ->
-                brokers
-                    .brokers(count)
-                    .version(version)
-                    .topic(TOPIC, topic -> topic.partitions(1).replicas(count)))
+        .kafka(brokers ->
+            brokers
+                .brokers(count)
+                .version(version)
+                .topic(TOPIC, topic -> topic.partitions(1).replicas(count)))
         .build();
   }
 

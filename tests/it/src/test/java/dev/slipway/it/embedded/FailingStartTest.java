@@ -63,9 +63,8 @@ class FailingStartTest {
     ClusterSpec spec =
         cluster("refusing")
             .zookeeper(1)
-            .kafka(
-                kafka ->
-                    kafka.brokers(2).setting("authorizer.class.name", "com.example.NoSuchClass"))
+            .kafka(kafka ->
+                kafka.brokers(2).setting("authorizer.class.name", "com.example.NoSuchClass"))
             .build();
 
     NotReadyException e = failure(layout.target().readyWithin(LONG), spec);
@@ -73,14 +72,13 @@ class FailingStartTest {
     assertThat(e).hasMessageContaining("Cluster 'refusing'");
     assertThat(e.failures())
         .isNotEmpty()
-        .allSatisfy(
-            failure -> {
-              assertThat(failure.node()).startsWith("refusing-broker-");
-              assertThat(failure.reason()).contains("com.example.NoSuchClass");
-              assertThat(failure.lastLines()).isNotEmpty();
-              assertThat(e.getMessage()).contains(failure.node(), failure.log());
-              assertThat(Path.of(failure.log())).doesNotExist();
-            });
+        .allSatisfy(failure -> {
+          assertThat(failure.node()).startsWith("refusing-broker-");
+          assertThat(failure.reason()).contains("com.example.NoSuchClass");
+          assertThat(failure.lastLines()).isNotEmpty();
+          assertThat(e.getMessage()).contains(failure.node(), failure.log());
+          assertThat(Path.of(failure.log())).doesNotExist();
+        });
   }
 
   /** Tests a start that fails so late that Kafka's shutdown fails too, with another error. */
@@ -103,11 +101,10 @@ class FailingStartTest {
   void reportsServerWithInvalidConfiguration() {
     ClusterSpec spec =
         cluster("refusing")
-            .zookeeper(
-                zookeeper ->
-                    zookeeper
-                        .servers(1)
-                        .setting("metricsProvider.className", "com.example.NoSuchProvider"))
+            .zookeeper(zookeeper ->
+                zookeeper
+                    .servers(1)
+                    .setting("metricsProvider.className", "com.example.NoSuchProvider"))
             .kafka(1)
             .build();
 
@@ -115,11 +112,10 @@ class FailingStartTest {
 
     assertThat(e.failures())
         .singleElement()
-        .satisfies(
-            failure -> {
-              assertThat(failure.node()).isEqualTo("refusing-zookeeper-0");
-              assertThat(failure.reason()).contains("com.example.NoSuchProvider");
-            });
+        .satisfies(failure -> {
+          assertThat(failure.node()).isEqualTo("refusing-zookeeper-0");
+          assertThat(failure.reason()).contains("com.example.NoSuchProvider");
+        });
   }
 
   @Test
@@ -145,13 +141,12 @@ class FailingStartTest {
     try (ServerSocket taken = portHolder.join()) {
       assertThat(e.failures())
           .singleElement()
-          .satisfies(
-              failure -> {
-                assertThat(failure.node()).isEqualTo("stolen-zookeeper-0");
-                assertThat(failure.reason()).contains(Integer.toString(taken.getLocalPort()));
-                assertThat(failure.lastLines()).isNotEmpty();
-                assertThat(Path.of(failure.log())).isNotEmptyFile();
-              });
+          .satisfies(failure -> {
+            assertThat(failure.node()).isEqualTo("stolen-zookeeper-0");
+            assertThat(failure.reason()).contains(Integer.toString(taken.getLocalPort()));
+            assertThat(failure.lastLines()).isNotEmpty();
+            assertThat(Path.of(failure.log())).isNotEmptyFile();
+          });
     }
   }
 
@@ -199,13 +194,12 @@ class FailingStartTest {
   private static ServerSocket takePort(Path config, String server, Path done) {
     try {
       Properties settings = new Properties();
-      Until.met(
-          () -> {
-            if (Files.exists(config)) {
-              settings.load(Files.newBufferedReader(config));
-            }
-            return settings.containsKey(server);
-          });
+      Until.met(() -> {
+        if (Files.exists(config)) {
+          settings.load(Files.newBufferedReader(config));
+        }
+        return settings.containsKey(server);
+      });
       List<String> member = List.of(settings.getProperty(server).split(":", -1));
       ServerSocket taken = FreePorts.listening(Integer.parseInt(member.get(member.size() - 1)));
       Files.createFile(done);

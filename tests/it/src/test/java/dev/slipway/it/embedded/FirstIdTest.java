@@ -74,17 +74,15 @@ class FirstIdTest {
 
   @Test
   void reportsRefusalOfKafkaByCodeAndType() {
-    assertThatThrownBy(
-            () ->
-                cluster()
-                    .kraft()
-                    .kafka(
-                        kafka ->
-                            kafka
-                                .brokers(1)
-                                .firstId(5)
-                                .topic("orders", topic -> topic.setting("no.such.setting", "1")))
-                    .deployTo(EmbeddedTarget.create()))
+    assertThatThrownBy(() ->
+            cluster()
+                .kraft()
+                .kafka(kafka ->
+                    kafka
+                        .brokers(1)
+                        .firstId(5)
+                        .topic("orders", topic -> topic.setting("no.such.setting", "1")))
+                .deployTo(EmbeddedTarget.create()))
         .isInstanceOf(ProvisioningException.class)
         .satisfies(hasCode(FailureCode.KAFKA_REFUSED))
         .hasRootCauseInstanceOf(RequestRefusedException.class)
@@ -98,29 +96,23 @@ class FirstIdTest {
         cluster("shared")
             .kraft()
             .kafka(kafka -> kafka.brokers(1).firstId(100).topic("news").topic("salaries"))
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.SCRAM_SHA_512)
-                        .user("intern", user -> {}))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.SCRAM_SHA_512)
+                    .user("intern", user -> {}))
             .build();
     try (EmbeddedDeployment kafka =
         cluster(without)
-            .secured(
-                security ->
-                    security
-                        .acl(acl -> acl.topic("news").allow(AclSpec.Operation.WRITE))
-                        .quota(
-                            quota ->
-                                quota
-                                    .user(QuotaSpec.DEFAULT)
-                                    .limit("producer_byte_rate", "1000000")))
+            .secured(security ->
+                security
+                    .acl(acl -> acl.topic("news").allow(AclSpec.Operation.WRITE))
+                    .quota(quota ->
+                        quota.user(QuotaSpec.DEFAULT).limit("producer_byte_rate", "1000000")))
             .deployTo(target)) {
       Permissions.assertWritesOnly("news", kafka.clientSettingsAs("intern"));
-      Until.met(
-          () ->
-              List.copyOf(Permissions.quotas(kafka.clientSettings()))
-                  .equals(List.of(Map.of("producer_byte_rate", 1_000_000.0))));
+      Until.met(() ->
+          List.copyOf(Permissions.quotas(kafka.clientSettings()))
+              .equals(List.of(Map.of("producer_byte_rate", 1_000_000.0))));
       kafka.verify().orThrow();
     }
 

@@ -54,51 +54,39 @@ final class GeneratedSpecs {
   ClusterSpec next(int acls) {
     return cluster("generated")
         .kraft()
-        .kafka(
-            kafka -> {
-              kafka
-                  .brokers(1)
-                  .firstId(random.nextInt(1_000))
-                  .setting("num.partitions", Integer.toString(2 + random.nextInt(5)));
-              for (int number = random.nextInt(8); number > 0; number--) {
-                kafka.topic(
-                    any(List.of("orders.", "pay-", "_", "A")) + number,
-                    topic ->
-                        topic
-                            .partitions(1 + random.nextInt(3))
-                            .replicas(1)
-                            .settings(any(SETTINGS)));
-              }
-            })
-        .secured(
-            security -> {
-              security.listener("client", Authentication.SCRAM_SHA_512);
-              for (String name : List.of("billing", "Jane_Doe@example.com", "7")) {
-                security.user(
-                    name,
-                    user ->
-                        IntStream.rangeClosed(acls / 2, acls)
-                            .forEach(number -> user.acl(acl(number))));
-              }
-              security.acl(acl(0));
-              security.quota(
-                  quota ->
-                      quota
-                          .user(any(List.of("billing", QuotaSpec.DEFAULT)))
-                          .limit(
-                              "producer_byte_rate",
-                              Integer.toString(1_000_000 + random.nextInt(1 << 30))));
-              security.quota(
-                  quota ->
-                      quota
-                          .clientId(any(TEXTS))
-                          .limit("request_percentage", random.nextInt(100) + ".5"));
-              security.quota(
-                  quota ->
-                      quota
-                          .ip(any(List.of("192.0.2.1", QuotaSpec.DEFAULT)))
-                          .limit("connection_creation_rate", "1000"));
-            })
+        .kafka(kafka -> {
+          kafka
+              .brokers(1)
+              .firstId(random.nextInt(1_000))
+              .setting("num.partitions", Integer.toString(2 + random.nextInt(5)));
+          for (int number = random.nextInt(8); number > 0; number--) {
+            kafka.topic(
+                any(List.of("orders.", "pay-", "_", "A")) + number,
+                topic ->
+                    topic.partitions(1 + random.nextInt(3)).replicas(1).settings(any(SETTINGS)));
+          }
+        })
+        .secured(security -> {
+          security.listener("client", Authentication.SCRAM_SHA_512);
+          for (String name : List.of("billing", "Jane_Doe@example.com", "7")) {
+            security.user(
+                name,
+                user ->
+                    IntStream.rangeClosed(acls / 2, acls).forEach(number -> user.acl(acl(number))));
+          }
+          security.acl(acl(0));
+          security.quota(quota ->
+              quota
+                  .user(any(List.of("billing", QuotaSpec.DEFAULT)))
+                  .limit(
+                      "producer_byte_rate", Integer.toString(1_000_000 + random.nextInt(1 << 30))));
+          security.quota(quota ->
+              quota.clientId(any(TEXTS)).limit("request_percentage", random.nextInt(100) + ".5"));
+          security.quota(quota ->
+              quota
+                  .ip(any(List.of("192.0.2.1", QuotaSpec.DEFAULT)))
+                  .limit("connection_creation_rate", "1000"));
+        })
         .build();
   }
 

@@ -75,10 +75,8 @@ class IdentitiesTest {
           .isFalse();
       assertThat(accepts(kafka, stranger.token("billing"))).as("signature").isFalse();
       for (String name : List.of("slipway", "slipway-node", "operations")) {
-        assertThatThrownBy(
-                () ->
-                    Permissions.principals(
-                        IdentityProvider.withToken(settings, provider.token(name))))
+        assertThatThrownBy(() ->
+                Permissions.principals(IdentityProvider.withToken(settings, provider.token(name))))
             .hasCauseInstanceOf(ClusterAuthorizationException.class);
       }
 
@@ -107,48 +105,39 @@ class IdentitiesTest {
                 .deploy(
                     cluster("issuers")
                         .kraft()
-                        .kafka(
-                            brokers ->
-                                brokers
-                                    .brokers(1)
-                                    .version(version)
-                                    .topic("payments")
-                                    .topic("orders"))
+                        .kafka(brokers ->
+                            brokers.brokers(1).version(version).topic("payments").topic("orders"))
                         .listener(listener -> listener.name("staff"))
                         .listener(listener -> listener.name("b2b"))
                         .listener(listener -> listener.name("corp"))
                         .listener(listener -> listener.name("edi"))
-                        .secured(
-                            security ->
-                                security
-                                    .listener("staff", company::addTo)
-                                    .listener(
-                                        "b2b", listener -> partner.addTo(listener, partnerIssuer))
-                                    .listener("corp", listener -> listener.clientCa("company-ca"))
-                                    .listener("edi", listener -> listener.clientCa("partner-ca"))
-                                    .user(
-                                        "treasury",
-                                        user ->
-                                            user.authentication(Authentication.OAUTH)
-                                                .write("payments"))
-                                    .user(
-                                        "supplier",
-                                        user ->
-                                            user.authentication(Authentication.OAUTH)
-                                                .subject("treasury")
-                                                .issuer(partnerIssuer)
-                                                .write("orders"))
-                                    .user(
-                                        "billing",
-                                        user ->
-                                            user.subject("CN=billing,O=A\\, B").write("payments"))
-                                    .user(
-                                        "carrier",
-                                        user ->
-                                            user.subject("CN=billing,O=A\\, B")
-                                                .issuer("partner-ca")
-                                                .write("orders")
-                                                .requestPercentage(50)))
+                        .secured(security ->
+                            security
+                                .listener("staff", company::addTo)
+                                .listener("b2b", listener -> partner.addTo(listener, partnerIssuer))
+                                .listener("corp", listener -> listener.clientCa("company-ca"))
+                                .listener("edi", listener -> listener.clientCa("partner-ca"))
+                                .user(
+                                    "treasury",
+                                    user ->
+                                        user.authentication(Authentication.OAUTH).write("payments"))
+                                .user(
+                                    "supplier",
+                                    user ->
+                                        user.authentication(Authentication.OAUTH)
+                                            .subject("treasury")
+                                            .issuer(partnerIssuer)
+                                            .write("orders"))
+                                .user(
+                                    "billing",
+                                    user -> user.subject("CN=billing,O=A\\, B").write("payments"))
+                                .user(
+                                    "carrier",
+                                    user ->
+                                        user.subject("CN=billing,O=A\\, B")
+                                            .issuer("partner-ca")
+                                            .write("orders")
+                                            .requestPercentage(50)))
                         .build())) {
       kafka.verify(Until.LIMIT).orThrow();
       String ofPartner =
@@ -183,11 +172,9 @@ class IdentitiesTest {
               .secured(security -> security.listener("sso", sso -> sso.oauth(lenient)))
               .deployTo(EmbeddedTarget.create())) {
         assertThat(Stream.of(Optional.empty(), IdentityProvider.AUDIENCE, "mail", "none"))
-            .map(
-                audience ->
-                    accepts(
-                        kafka,
-                        provider.token("billing", Map.of("aud", audience), Duration.ofHours(1))))
+            .map(audience ->
+                accepts(
+                    kafka, provider.token("billing", Map.of("aud", audience), Duration.ofHours(1))))
             .containsExactly(true, true, false, false);
       }
     }
@@ -235,14 +222,13 @@ class IdentitiesTest {
         .kraft()
         .kafka(kafka -> kafka.brokers(1).version(version).topic("payments"))
         .listener(listener -> listener.name("sso"))
-        .secured(
-            security ->
-                security
-                    .listener("sso", provider::addTo)
-                    .user(
-                        "billing",
-                        user -> user.authentication(Authentication.OAUTH).produce("payments"))
-                    .user("operations", user -> user.admin(true)))
+        .secured(security ->
+            security
+                .listener("sso", provider::addTo)
+                .user(
+                    "billing",
+                    user -> user.authentication(Authentication.OAUTH).produce("payments"))
+                .user("operations", user -> user.admin(true)))
         .build();
   }
 
@@ -265,32 +251,30 @@ class IdentitiesTest {
             .kafka(kafka -> kafka.brokers(1).topic("payments"))
             .listener(listener -> listener.name("corp"))
             .listener(listener -> listener.name("sso"))
-            .secured(
-                security ->
-                    security
-                        .listener("corp", listener -> listener.clientCa("company-ca"))
-                        .listener(
-                            "sso",
-                            listener ->
-                                listener.oauth(
-                                    provider ->
-                                        provider
-                                            .issuer("https://login.invalid")
-                                            .signingKeys("https://login.invalid/keys")
-                                            .audience("kafka")
-                                            .ca("provider-ca")))
-                        .user(
-                            "billing",
-                            user ->
-                                user.subject("CN=billing, O=Acme Corp")
-                                    .produce("payments")
-                                    .requestPercentage(50))
-                        .user(
-                            "jane",
-                            user ->
-                                user.authentication(Authentication.OAUTH)
-                                    .subject("Jane Doe")
-                                    .produce("payments")))
+            .secured(security ->
+                security
+                    .listener("corp", listener -> listener.clientCa("company-ca"))
+                    .listener(
+                        "sso",
+                        listener ->
+                            listener.oauth(provider ->
+                                provider
+                                    .issuer("https://login.invalid")
+                                    .signingKeys("https://login.invalid/keys")
+                                    .audience("kafka")
+                                    .ca("provider-ca")))
+                    .user(
+                        "billing",
+                        user ->
+                            user.subject("CN=billing, O=Acme Corp")
+                                .produce("payments")
+                                .requestPercentage(50))
+                    .user(
+                        "jane",
+                        user ->
+                            user.authentication(Authentication.OAUTH)
+                                .subject("Jane Doe")
+                                .produce("payments")))
             .build();
 
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(spec)) {
@@ -314,10 +298,9 @@ class IdentitiesTest {
             .kraft()
             .kafka(kafka -> kafka.brokers(1).topic("payments"))
             .listener(listener -> listener.name("tls"))
-            .encrypted(
-                tls ->
-                    tls.plaintext("client", "older clients")
-                        .user("billing", user -> user.produce("payments")))
+            .encrypted(tls ->
+                tls.plaintext("client", "older clients")
+                    .user("billing", user -> user.produce("payments")))
             .build();
 
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(spec)) {

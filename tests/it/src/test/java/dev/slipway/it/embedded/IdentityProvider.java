@@ -95,11 +95,10 @@ public final class IdentityProvider implements AutoCloseable {
 
   /** Adds this provider to a listener, for tokens in which the issuer is replaced. */
   public void addTo(ListenerSecuritySpec.Builder listener, String issuer) {
-    listener.oauth(
-        provider -> {
-          provider.issuer(issuer).signingKeys(keys()).audience(AUDIENCE).userClaim("client");
-          ca.ifPresent(any -> provider.ca("provider-ca"));
-        });
+    listener.oauth(provider -> {
+      provider.issuer(issuer).signingKeys(keys()).audience(AUDIENCE).userClaim("client");
+      ca.ifPresent(any -> provider.ca("provider-ca"));
+    });
   }
 
   public String token(String user) {

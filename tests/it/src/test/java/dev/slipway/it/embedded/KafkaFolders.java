@@ -23,14 +23,14 @@ public final class KafkaFolders {
           Files.writeString(
               work.resolve("pom.xml"),
               """
-          <project>
-            <modelVersion>4.0.0</modelVersion>
-            <groupId>test</groupId><artifactId>servers</artifactId><version>1</version>
-            <dependencies>
-              <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>%s</version></dependency>
-            </dependencies>
-          </project>
-          """
+              <project>
+                <modelVersion>4.0.0</modelVersion>
+                <groupId>test</groupId><artifactId>servers</artifactId><version>1</version>
+                <dependencies>
+                  <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>%s</version></dependency>
+                </dependencies>
+              </project>
+              """
                   .formatted(version));
       Process maven =
           new ProcessBuilder(

@@ -137,11 +137,10 @@ class KafkaVersionsTest {
             .deploy(
                 mode.begin("secured", 1)
                     .kafka(1)
-                    .secured(
-                        security ->
-                            security
-                                .listener("client", Authentication.SCRAM_SHA_512)
-                                .user("billing", user -> user.produce("orders")))
+                    .secured(security ->
+                        security
+                            .listener("client", Authentication.SCRAM_SHA_512)
+                            .user("billing", user -> user.produce("orders")))
                     .build())) {
       assertThat(kafka.verify().orThrow().results())
           .extracting(ProbeResult::probe)
@@ -171,12 +170,11 @@ class KafkaVersionsTest {
     ClusterSpec spec =
         cluster("lacking")
             .kraft()
-            .kafka(
-                brokers ->
-                    brokers
-                        .brokers(1)
-                        .setting("producer.id.expiration.ms", "60000")
-                        .topic("orders", topic -> topic.setting("compression.zstd.level", "5")))
+            .kafka(brokers ->
+                brokers
+                    .brokers(1)
+                    .setting("producer.id.expiration.ms", "60000")
+                    .topic("orders", topic -> topic.setting("compression.zstd.level", "5")))
             .secured()
             .build();
 

@@ -72,18 +72,16 @@ class KraftMigrationTest {
         cluster("secure")
             .zookeeper(servers -> servers.servers(1).chroot("/kafka"))
             .kafka(kafka -> kafka.brokers(1).topic("payments"))
-            .secured(
-                security ->
-                    security.user("billing", user -> user.produce("payments").group("billing-*")))
+            .secured(security ->
+                security.user("billing", user -> user.produce("payments").group("billing-*")))
             .build();
     // With frequent snapshots, the metadata is compared from one of them.
     ClusterSpec kraft =
         cluster(zookeeper)
-            .kraft(
-                controllers ->
-                    controllers
-                        .controllers(1)
-                        .setting("metadata.log.max.record.bytes.between.snapshots", "2000"))
+            .kraft(controllers ->
+                controllers
+                    .controllers(1)
+                    .setting("metadata.log.max.record.bytes.between.snapshots", "2000"))
             .build();
     try (Ledger ledger = written(zookeeper);
         EmbeddedDeployment kafka = target.deploy(kraft)) {
@@ -250,9 +248,8 @@ class KraftMigrationTest {
     Path file =
         Files.writeString(folder.resolveSibling("spec.json"), SpecJson.create().write(spec));
     try (OtherJvm program = OtherJvm.of(MigrationProgram.class, List.of(), folder, file)) {
-      Until.met(
-          () ->
-              Files.readString(folder.resolve("cluster.json")).contains('"' + phase.name() + '"'));
+      Until.met(() ->
+          Files.readString(folder.resolve("cluster.json")).contains('"' + phase.name() + '"'));
       program.process().waitFor(random.nextInt(6_000), TimeUnit.MILLISECONDS);
       program.process().destroyForcibly().waitFor();
     }

@@ -154,15 +154,14 @@ class KraftTest {
     try (EmbeddedDeployment kafka =
             cluster()
                 .kraft(1)
-                .kafka(
-                    brokers ->
-                        brokers
-                            .brokers(1)
-                            .version(version)
-                            .setting(
-                                "authorizer.class.name",
-                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                            .setting("super.users", "User:ANONYMOUS"))
+                .kafka(brokers ->
+                    brokers
+                        .brokers(1)
+                        .version(version)
+                        .setting(
+                            "authorizer.class.name",
+                            "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .setting("super.users", "User:ANONYMOUS"))
                 .deployTo(EmbeddedTarget.create());
         Admin admin = Clients.admin(kafka.bootstrapServers())) {
       kafka.verify().orThrow();
@@ -223,9 +222,8 @@ class KraftTest {
                 .deploy(
                     cluster()
                         .kraft(1)
-                        .kafka(
-                            brokers ->
-                                brokers.brokers(1).setting("broker.session.timeout.ms", "60000"))
+                        .kafka(brokers ->
+                            brokers.brokers(1).setting("broker.session.timeout.ms", "60000"))
                         .build());
         Admin admin = Clients.admin(kafka.bootstrapServers())) {
       // Opens the connection on which the broker forwards requests.

@@ -125,12 +125,11 @@ class LargeRecordsTest {
     ClusterSpec spec =
         cluster("cramped")
             .zookeeper(1)
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .resources(resources -> resources.heap("64Mi"))
-                        .setting("log.cleaner.dedupe.buffer.size", "536870912"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(1)
+                    .resources(resources -> resources.heap("64Mi"))
+                    .setting("log.cleaner.dedupe.buffer.size", "536870912"))
             .build();
 
     NotReadyException e =
@@ -154,13 +153,12 @@ class LargeRecordsTest {
     String limit = Integer.toString((mebibytes + 1) * MEBIBYTE);
     return cluster("large")
         .zookeeper(1)
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .setting("message.max.bytes", limit)
-                    .setting("replica.fetch.max.bytes", limit)
-                    .topic("large", topic -> topic.partitions(3).replicas(3)))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .setting("message.max.bytes", limit)
+                .setting("replica.fetch.max.bytes", limit)
+                .topic("large", topic -> topic.partitions(3).replicas(3)))
         .build();
   }
 

@@ -56,52 +56,41 @@ class LimitedUsersTest {
     kafka =
         cluster("limited")
             .kraft()
-            .kafka(
-                brokers ->
-                    brokers
-                        .brokers(1)
-                        .topic("orders")
-                        .topic("payments")
-                        .topic("pay-secret")
-                        .topic("salaries"))
+            .kafka(brokers ->
+                brokers
+                    .brokers(1)
+                    .topic("orders")
+                    .topic("payments")
+                    .topic("pay-secret")
+                    .topic("salaries"))
             .expose("scram", nodePortPerBroker())
-            .secured(
-                security ->
-                    security
-                        .listener("scram", Authentication.SCRAM_SHA_512)
-                        .user(
-                            "Order_Totals",
-                            user ->
-                                user.streamsApplication("totals")
-                                    .consume("orders")
-                                    .produce("payments"))
-                        .user("client", user -> user.produce("payments"))
-                        .user(
-                            "jane@example.com",
-                            user ->
-                                user.produce("pay*")
-                                    .acl(acl -> acl.topic("pay*").allow(Operation.DESCRIBE_CONFIGS))
-                                    .acl(
-                                        acl ->
-                                            acl.topic("pay-secret")
-                                                .deny(Operation.ALL)
-                                                .host("127.0.0.1"))
-                                    .acl(
-                                        acl ->
-                                            acl.topic("payments")
-                                                .deny(Operation.ALL)
-                                                .host("192.0.2.1")))
-                        .user(
-                            "spring",
-                            user ->
-                                user.produce("invoices")
-                                    .acl(
-                                        acl ->
-                                            acl.topic("invoices")
-                                                .allow(
-                                                    Operation.DESCRIBE_CONFIGS,
-                                                    Operation.ALTER,
-                                                    Operation.ALTER_CONFIGS))))
+            .secured(security ->
+                security
+                    .listener("scram", Authentication.SCRAM_SHA_512)
+                    .user(
+                        "Order_Totals",
+                        user ->
+                            user.streamsApplication("totals").consume("orders").produce("payments"))
+                    .user("client", user -> user.produce("payments"))
+                    .user(
+                        "jane@example.com",
+                        user ->
+                            user.produce("pay*")
+                                .acl(acl -> acl.topic("pay*").allow(Operation.DESCRIBE_CONFIGS))
+                                .acl(acl ->
+                                    acl.topic("pay-secret").deny(Operation.ALL).host("127.0.0.1"))
+                                .acl(acl ->
+                                    acl.topic("payments").deny(Operation.ALL).host("192.0.2.1")))
+                    .user(
+                        "spring",
+                        user ->
+                            user.produce("invoices")
+                                .acl(acl ->
+                                    acl.topic("invoices")
+                                        .allow(
+                                            Operation.DESCRIBE_CONFIGS,
+                                            Operation.ALTER,
+                                            Operation.ALTER_CONFIGS))))
             .deployTo(EmbeddedTarget.create());
   }
 
@@ -134,16 +123,15 @@ class LimitedUsersTest {
         Admin admin = Admin.create(kafka.clientSettings())) {
       streams.start();
       Until.met(() -> streams.state() == KafkaStreams.State.RUNNING);
-      Until.met(
-          () -> {
-            producer.send(new ProducerRecord<>("orders", "key", "tea")).get();
-            return admin
-                    .listOffsets(Map.of(repartition, OffsetSpec.earliest()))
-                    .partitionResult(repartition)
-                    .get()
-                    .offset()
-                > 0;
-          });
+      Until.met(() -> {
+        producer.send(new ProducerRecord<>("orders", "key", "tea")).get();
+        return admin
+                .listOffsets(Map.of(repartition, OffsetSpec.earliest()))
+                .partitionResult(repartition)
+                .get()
+                .offset()
+            > 0;
+      });
       assertThat(streams.state()).isEqualTo(KafkaStreams.State.RUNNING);
     }
     Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("Order_Totals"));
@@ -188,10 +176,9 @@ class LimitedUsersTest {
 
       PartitionLeaders.serve(admin, PartitionLeaders.of("invoices", 3)).get();
       ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "invoices");
-      Until.met(
-          () ->
-              admin.describeConfigs(List.of(topic)).all().get().values().stream()
-                  .allMatch(config -> config.get("retention.ms").value().equals("86400000")));
+      Until.met(() ->
+          admin.describeConfigs(List.of(topic)).all().get().values().stream()
+              .allMatch(config -> config.get("retention.ms").value().equals("86400000")));
     }
   }
 

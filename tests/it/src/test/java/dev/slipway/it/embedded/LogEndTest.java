@@ -70,9 +70,8 @@ class LogEndTest {
     ListenerSecurity security = new ListenerSecurity.Plaintext();
     List<LogEnd> ends = new ArrayList<>();
     try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, Until.LIMIT)) {
-      new ReplicaLogClient(
-              (key, version, body) ->
-                  client.request(key, version, out -> out.write(body)).readAllBytes())
+      new ReplicaLogClient((key, version, body) ->
+          client.request(key, version, out -> out.write(body)).readAllBytes())
           .readEnds(
               List.of(LEDGER.name()),
               (name, end) -> ends.add(new LogEnd(end.epoch(), end.offset())));

@@ -66,11 +66,10 @@ class MetadataDifferencesTest {
       cluster("differing")
           .zookeeper(1)
           .kafka(1)
-          .secured(
-              security ->
-                  security
-                      .plaintext("client", "test")
-                      .user("all", user -> user.authentication(Authentication.NONE).admin(true)))
+          .secured(security ->
+              security
+                  .plaintext("client", "test")
+                  .user("all", user -> user.authentication(Authentication.NONE).admin(true)))
           .build();
   private static final ClusterSpec KRAFT = cluster(ZOOKEEPER).kraft(1).build();
   private static final String KEPT = "glob:**/controllers-before-rollback-*";

@@ -66,11 +66,10 @@ public final class MigratedClusters {
                       Map.of("user", "CN=" + name + ", O=a/b"),
                       Map.of("user", name, "client-id", "app"),
                       Collections.<String, @Nullable String>singletonMap("client-id", null))
-                  .map(
-                      entity ->
-                          new ClientQuotaAlteration(
-                              new ClientQuotaEntity(entity),
-                              List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e8))))
+                  .map(entity ->
+                      new ClientQuotaAlteration(
+                          new ClientQuotaEntity(entity),
+                          List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e8))))
                   .toList())
           .all()
           .get();
@@ -133,20 +132,18 @@ public final class MigratedClusters {
   private static void awaitPartitions(
       Deployment kafka, String topic, Predicate<TopicPartitionInfo> condition) throws Exception {
     try (Admin admin = Admin.create(kafka.clientSettings())) {
-      Until.met(
-          () ->
-              admin
-                  .describeTopics(List.of(topic))
-                  .allTopicNames()
-                  .toCompletionStage()
-                  .handle(
-                      (topics, failure) ->
-                          failure == null
-                              && topics.values().stream()
-                                  .flatMap(one -> one.partitions().stream())
-                                  .allMatch(condition))
-                  .toCompletableFuture()
-                  .get());
+      Until.met(() ->
+          admin
+              .describeTopics(List.of(topic))
+              .allTopicNames()
+              .toCompletionStage()
+              .handle((topics, failure) ->
+                  failure == null
+                      && topics.values().stream()
+                          .flatMap(one -> one.partitions().stream())
+                          .allMatch(condition))
+              .toCompletableFuture()
+              .get());
     }
   }
 }

@@ -38,12 +38,11 @@ class OutOfMemoryTest {
   private static final int LAST_JDK_WITH_LIMIT = 23;
 
   private static Sentence withSmallBroker(NeedsKafka quorum) {
-    return quorum.kafka(
-        brokers ->
-            brokers
-                .brokers(1)
-                .resources(resources -> resources.heap("96Mi"))
-                .setting("socket.request.max.bytes", Integer.toString(MAX_REQUEST)));
+    return quorum.kafka(brokers ->
+        brokers
+            .brokers(1)
+            .resources(resources -> resources.heap("96Mi"))
+            .setting("socket.request.max.bytes", Integer.toString(MAX_REQUEST)));
   }
 
   /** Begins a request, for which the broker allocates a buffer, and returns the failure. */

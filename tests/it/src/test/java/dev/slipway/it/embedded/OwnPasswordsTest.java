@@ -38,20 +38,18 @@ class OwnPasswordsTest {
       ClusterExtension.of(
               cluster("passwords")
                   .kraft()
-                  .kafka(
-                      kafka ->
-                          kafka
-                              .brokers(1)
-                              .topic("payments")
-                              .setting(
-                                  "authorizer.class.name",
-                                  "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                              .setting("super.users", "User:ANONYMOUS;User:root")
-                              .sasl(
-                                  sasl ->
-                                      sasl.mechanism(SaslMechanism.SCRAM_SHA_512)
-                                          .password("alice", "tea")
-                                          .password("root", UNUSUAL))))
+                  .kafka(kafka ->
+                      kafka
+                          .brokers(1)
+                          .topic("payments")
+                          .setting(
+                              "authorizer.class.name",
+                              "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                          .setting("super.users", "User:ANONYMOUS;User:root")
+                          .sasl(sasl ->
+                              sasl.mechanism(SaslMechanism.SCRAM_SHA_512)
+                                  .password("alice", "tea")
+                                  .password("root", UNUSUAL))))
           .sharedBy(Sharing.CLASS);
 
   @Test
@@ -95,24 +93,19 @@ class OwnPasswordsTest {
     EmbeddedTarget target = EmbeddedTarget.create().dataIn(folder);
     cluster()
         .zookeeper(1)
-        .kafka(
-            brokers ->
-                brokers
-                    .brokers(1)
-                    .sasl(
-                        sasl ->
-                            sasl.mechanism(scram).password("alice", "tea").password("bob", "tea")))
+        .kafka(brokers ->
+            brokers
+                .brokers(1)
+                .sasl(
+                    sasl -> sasl.mechanism(scram).password("alice", "tea").password("bob", "tea")))
         .deployTo(target)
         .close();
 
     try (EmbeddedDeployment kafka =
         cluster()
             .zookeeper(1)
-            .kafka(
-                brokers ->
-                    brokers
-                        .brokers(1)
-                        .sasl(sasl -> sasl.mechanism(scram).password("alice", "milk")))
+            .kafka(brokers ->
+                brokers.brokers(1).sasl(sasl -> sasl.mechanism(scram).password("alice", "milk")))
             .deployTo(target)) {
       assertThat(accepts(kafka, scram, "alice", "milk")).isTrue();
       assertThat(accepts(kafka, scram, "alice", "tea")).isFalse();

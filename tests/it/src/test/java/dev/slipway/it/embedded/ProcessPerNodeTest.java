@@ -211,13 +211,12 @@ class ProcessPerNodeTest {
     List<CompletableFuture<Void>> rounds = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       rounds.add(
-          CompletableFuture.runAsync(
-              () -> {
-                for (int round = 0; round < 2; round++) {
-                  node.stop();
-                  node.start();
-                }
-              }));
+          CompletableFuture.runAsync(() -> {
+            for (int round = 0; round < 2; round++) {
+              node.stop();
+              node.start();
+            }
+          }));
     }
     rounds.forEach(CompletableFuture::join);
 

@@ -26,12 +26,11 @@ class RacksTest {
     try (EmbeddedDeployment kafka =
             cluster("zones")
                 .kraft(1)
-                .kafka(
-                    brokers ->
-                        brokers
-                            .brokers(6)
-                            .zonesAsRacks()
-                            .topic("orders", topic -> topic.partitions(12)))
+                .kafka(brokers ->
+                    brokers
+                        .brokers(6)
+                        .zonesAsRacks()
+                        .topic("orders", topic -> topic.partitions(12)))
                 .deployTo(EmbeddedTarget.create());
         Admin admin = Admin.create(kafka.clientSettings());
         KafkaProducer<String, String> producer =

@@ -77,12 +77,11 @@ class ReassignmentsTest {
 
   private static void throttle(KafkaAdmin admin, int rate) throws Exception {
     admin.replicas().throttle(List.of(TOPIC), rate);
-    Until.met(
-        () ->
-            admin.settings(List.of(RATE), List.of(0, 1)).values().stream()
-                    .flatMap(settings -> settings.values().stream())
-                    .filter(setting -> setting.value().equals("" + rate))
-                    .count()
-                == 2);
+    Until.met(() ->
+        admin.settings(List.of(RATE), List.of(0, 1)).values().stream()
+                .flatMap(settings -> settings.values().stream())
+                .filter(setting -> setting.value().equals("" + rate))
+                .count()
+            == 2);
   }
 }

@@ -51,12 +51,11 @@ class RefusalTest {
 
     assertThat(problems)
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(ProblemCode.TARGET_CANNOT);
-              assertThat(problem.expectation())
-                  .isEqualTo("The target embedded doesn't support " + feature.words() + ".");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(ProblemCode.TARGET_CANNOT);
+          assertThat(problem.expectation())
+              .isEqualTo("The target embedded doesn't support " + feature.words() + ".");
+        });
     assertThat(folder).doesNotExist();
   }
 
@@ -184,13 +183,12 @@ class RefusalTest {
     ClusterSpec wrong =
         cluster("wrong")
             .zookeeper(1)
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .setting("num.partitons", "3")
-                        .setting("num.network.threads", "many")
-                        .topic("of", topic -> topic.replicas(2)))
+            .kafka(kafka ->
+                kafka
+                    .brokers(1)
+                    .setting("num.partitons", "3")
+                    .setting("num.network.threads", "many")
+                    .topic("of", topic -> topic.replicas(2)))
             .build();
     Path folder = temp.resolve("data");
 
@@ -232,13 +230,11 @@ class RefusalTest {
           someCluster(kafka -> kafka.layout(layout -> layout.statefulSet("store"))).build();
       case SECURITY -> cluster("some").kraft(1).kafka(1).secured().build();
       case SASL ->
-          someCluster(
-                  kafka ->
-                      kafka.sasl(
-                          sasl ->
-                              sasl.source("passwords")
-                                  .mechanism(SaslMechanism.PLAIN)
-                                  .interBrokerUser(SaslUser.of("brokers", "key"))))
+          someCluster(kafka ->
+                  kafka.sasl(sasl ->
+                      sasl.source("passwords")
+                          .mechanism(SaslMechanism.PLAIN)
+                          .interBrokerUser(SaslUser.of("brokers", "key"))))
               .build();
       case NETWORK_POLICIES -> someCluster(kafka -> {}).networkPolicies().build();
       case MONITORING -> someCluster(kafka -> {}).monitoring(m -> m.nodes(true)).build();
@@ -250,11 +246,10 @@ class RefusalTest {
   private static Sentence someCluster(Consumer<KafkaSpec.Builder> more) {
     return cluster("some")
         .zookeeper(1)
-        .kafka(
-            kafka -> {
-              kafka.brokers(1);
-              more.accept(kafka);
-            });
+        .kafka(kafka -> {
+          kafka.brokers(1);
+          more.accept(kafka);
+        });
   }
 
   private static void configure(Feature feature, KafkaSpec.Builder kafka) {

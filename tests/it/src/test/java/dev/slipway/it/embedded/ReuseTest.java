@@ -93,11 +93,10 @@ class ReuseTest {
         KafkaConsumer<String, String> left = Clients.consumer(address, "left-polling")) {
       run.close();
       left.subscribe(List.of("own"));
-      Until.met(
-          () -> {
-            left.poll(Duration.ofMillis(100));
-            return !admin.listConsumerGroups().all().get().isEmpty();
-          });
+      Until.met(() -> {
+        left.poll(Duration.ofMillis(100));
+        return !admin.listConsumerGroups().all().get().isEmpty();
+      });
     }
 
     try (EmbeddedDeployment kafka = deploy();

@@ -38,34 +38,29 @@ public final class SecuredClusters {
   public static ClusterSpec withEachListener(String name) {
     return cluster(withoutTokens(cluster(name).kraft(), "4.3.1"))
         .allow(CHECKOUT)
-        .secured(
-            security ->
-                security.user(
-                    "checkout", user -> user.serviceAccount(CHECKOUT).produce("payments")))
+        .secured(security ->
+            security.user("checkout", user -> user.serviceAccount(CHECKOUT).produce("payments")))
         .build();
   }
 
   /** Returns a cluster without tokens of ServiceAccounts, which need Kafka 4.1. */
   public static ClusterSpec withoutTokens(NeedsKafka quorum, String version) {
     return quorum
-        .kafka(
-            kafka ->
-                kafka.brokers(3).version(version).topic("payments").topic("news").topic("salaries"))
+        .kafka(kafka ->
+            kafka.brokers(3).version(version).topic("payments").topic("news").topic("salaries"))
         .expose("mtls", nodePortPerBroker())
         .expose("scram", nodePortPerBroker())
         .expose("tls", nodePortPerBroker())
         .expose("plain", nodePortPerBroker())
-        .secured(
-            security ->
-                security
-                    .listener("scram", Authentication.SCRAM_SHA_512)
-                    .listener("tls", Authentication.NONE)
-                    .plaintext("plain", "old clients")
-                    .user(
-                        "billing",
-                        user -> user.produce("payments").producerByteRate(new DataSize(1 << 20)))
-                    .user(
-                        "public", user -> user.authentication(Authentication.NONE).produce("news")))
+        .secured(security ->
+            security
+                .listener("scram", Authentication.SCRAM_SHA_512)
+                .listener("tls", Authentication.NONE)
+                .plaintext("plain", "old clients")
+                .user(
+                    "billing",
+                    user -> user.produce("payments").producerByteRate(new DataSize(1 << 20)))
+                .user("public", user -> user.authentication(Authentication.NONE).produce("news")))
         .build();
   }
 

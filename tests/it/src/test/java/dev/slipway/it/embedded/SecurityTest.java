@@ -52,10 +52,9 @@ class SecurityTest {
     return cluster("secured")
         .zookeeper(3)
         .kafka(kafka -> kafka.brokers(2).topic("payments").topic("salaries"))
-        .secured(
-            security ->
-                security.user(
-                    "checkout", user -> user.produce("payments").consume("pay*").group("checkout")))
+        .secured(security ->
+            security.user(
+                "checkout", user -> user.produce("payments").consume("pay*").group("checkout")))
         .build();
   }
 
@@ -94,11 +93,10 @@ class SecurityTest {
         cluster("reused-secured")
             .zookeeper(1)
             .kafka(kafka -> kafka.brokers(1).topic("payments"))
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.SCRAM_SHA_512)
-                        .user("checkout", user -> user.produce("payments")))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.SCRAM_SHA_512)
+                    .user("checkout", user -> user.produce("payments")))
             .build();
     EmbeddedTarget target = EmbeddedTarget.create().reused();
     String address;
@@ -244,11 +242,10 @@ class SecurityTest {
             .secured()
             .build();
     cluster(implicit)
-        .secured(
-            security ->
-                security.user(
-                    "checkout",
-                    user -> user.serviceAccount(SecuredClusters.CHECKOUT).produce("payments")))
+        .secured(security ->
+            security.user(
+                "checkout",
+                user -> user.serviceAccount(SecuredClusters.CHECKOUT).produce("payments")))
         .deployTo(target)
         .close();
 
@@ -265,11 +262,10 @@ class SecurityTest {
         cluster("shared")
             .kraft()
             .kafka(1)
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.NONE)
-                        .acl(acl -> acl.cluster().allow(AclSpec.Operation.DESCRIBE)))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.NONE)
+                    .acl(acl -> acl.cluster().allow(AclSpec.Operation.DESCRIBE)))
             .build();
 
     assertThatThrownBy(() -> target.deploy(shared))

@@ -37,11 +37,10 @@ class SoakTest {
   @MethodSource("seeds")
   void losesNoAcknowledgedRecord(long seed) throws Exception {
     new Chaos(seed % 2 == 0 ? MetadataMode.ZOOKEEPER : MetadataMode.CONTROLLERS, seed)
-        .run(
-            outcome -> {
-              write("chaos.md", outcome.toString());
-              assertThat(outcome.lost()).as(outcome.toString()).isZero();
-            });
+        .run(outcome -> {
+          write("chaos.md", outcome.toString());
+          assertThat(outcome.lost()).as(outcome.toString()).isZero();
+        });
   }
 
   @ParameterizedTest

@@ -27,20 +27,19 @@ class TestDefaultsTest {
     ClusterSpec spec =
         cluster("defaults")
             .kraft(1)
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(3)
-                        .setting("log.initial.task.delay.ms", "0")
-                        .setting("log.retention.check.interval.ms", "100")
-                        .setting("default.replication.factor", "4")
-                        .setting("offsets.topic.replication.factor", "4")
-                        .setting("zookeeper.session.timeout.ms", "9000")
-                        .setting("inter.broker.protocol.version", "3.9")
-                        .topic("__transaction_state")
-                        .topic("kept", topic -> topic.setting("retention.ms", "-1"))
-                        .topic("expiring")
-                        .topic("strict", topic -> topic.setting("min.insync.replicas", "3")))
+            .kafka(kafka ->
+                kafka
+                    .brokers(3)
+                    .setting("log.initial.task.delay.ms", "0")
+                    .setting("log.retention.check.interval.ms", "100")
+                    .setting("default.replication.factor", "4")
+                    .setting("offsets.topic.replication.factor", "4")
+                    .setting("zookeeper.session.timeout.ms", "9000")
+                    .setting("inter.broker.protocol.version", "3.9")
+                    .topic("__transaction_state")
+                    .topic("kept", topic -> topic.setting("retention.ms", "-1"))
+                    .topic("expiring")
+                    .topic("strict", topic -> topic.setting("min.insync.replicas", "3")))
             .build();
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(spec);
         TestClient client = TestClient.of(kafka)) {

@@ -47,11 +47,10 @@ class TokensTest {
       cluster("tokens")
           .kraft()
           .kafka(kafka -> kafka.brokers(1).version("4.3.1").topic("payments"))
-          .secured(
-              security ->
-                  security.user(
-                      "checkout",
-                      user -> user.serviceAccount(SecuredClusters.CHECKOUT).produce("payments")))
+          .secured(security ->
+              security.user(
+                  "checkout",
+                  user -> user.serviceAccount(SecuredClusters.CHECKOUT).produce("payments")))
           .build();
 
   @Test

@@ -98,14 +98,13 @@ class TopicChangesTest {
     List<Delta> submitted = new ArrayList<>();
     ClusterAdmin refusing =
         ((KafkaAdmission.Client) admin)
-            .subjectTo(
-                write -> {
-                  submitted.addAll(write.deltas());
-                  if (write.deltas().stream()
-                      .anyMatch(delta -> !delta.path().matches("partitions|replicas"))) {
-                    throw new ApplyException(FailureCode.NOT_APPROVED, "refused");
-                  }
-                });
+            .subjectTo(write -> {
+              submitted.addAll(write.deltas());
+              if (write.deltas().stream()
+                  .anyMatch(delta -> !delta.path().matches("partitions|replicas"))) {
+                throw new ApplyException(FailureCode.NOT_APPROVED, "refused");
+              }
+            });
     List<TopicPlan> next =
         List.of(new TopicPlan("admitted", 2, 1, true, Map.of("retention.ms", "1000")));
 
@@ -181,14 +180,12 @@ class TopicChangesTest {
     admin.changeAll(Map.of(ofBrokers, Optional.of("+05000")), LIMIT);
 
     try {
-      Until.met(
-          () ->
-              settings.get().equals(Map.of(name, "9000", TopicDefaults.DYNAMIC + name, "+05000")));
-      Until.met(
-          () ->
-              admin.settings(List.of(ofBrokers), List.of(0)).values().stream()
-                  .flatMap(broker -> broker.values().stream())
-                  .anyMatch(used -> SettingValues.areSame(ofBrokers, "+05000", used.value())));
+      Until.met(() ->
+          settings.get().equals(Map.of(name, "9000", TopicDefaults.DYNAMIC + name, "+05000")));
+      Until.met(() ->
+          admin.settings(List.of(ofBrokers), List.of(0)).values().stream()
+              .flatMap(broker -> broker.values().stream())
+              .anyMatch(used -> SettingValues.areSame(ofBrokers, "+05000", used.value())));
     } finally {
       admin.changeAll(Map.of(ofBrokers, Optional.empty()), LIMIT);
     }
@@ -276,12 +273,8 @@ class TopicChangesTest {
       String value = "x".repeat(900_000);
       Clients.write(kafka.bootstrapServers(), "slow", value, value, value, value);
       replicas.throttle(topics, 1);
-      Until.met(
-          () ->
-              admin
-                  .settings(List.of(RATE), List.of(0))
-                  .getOrDefault(0, Map.of())
-                  .containsKey(RATE));
+      Until.met(() ->
+          admin.settings(List.of(RATE), List.of(0)).getOrDefault(0, Map.of()).containsKey(RATE));
       assertThatThrownBy(() -> replicas.place(onAnotherBroker(), Duration.ofSeconds(2), left -> {}))
           .hasMessage("1 partitions are still being reassigned");
 

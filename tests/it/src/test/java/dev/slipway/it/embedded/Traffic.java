@@ -109,16 +109,15 @@ final class Traffic implements AutoCloseable {
       goal[partition] = acknowledgedByPartition.get(partition) + records;
       goal[PARTITIONS + partition] = readByPartition.get(partition) + records;
     }
-    Until.met(
-        () -> {
-          for (int partition = 0; partition < PARTITIONS; partition++) {
-            if (acknowledgedByPartition.get(partition) < goal[partition]
-                || readByPartition.get(partition) < goal[PARTITIONS + partition]) {
-              return false;
-            }
-          }
-          return true;
-        });
+    Until.met(() -> {
+      for (int partition = 0; partition < PARTITIONS; partition++) {
+        if (acknowledgedByPartition.get(partition) < goal[partition]
+            || readByPartition.get(partition) < goal[PARTITIONS + partition]) {
+          return false;
+        }
+      }
+      return true;
+    });
   }
 
   int acknowledged() {

@@ -129,14 +129,13 @@ class TwinTest {
     try (EmbeddedDeployment production =
             cluster("production")
                 .zookeeper(1)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(2)
-                            .setting("num.io.threads", "3")
-                            .setting("log.retention.hours", "9")
-                            .topic("countries", topic -> topic.partitions(2))
-                            .topic("salaries"))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(2)
+                        .setting("num.io.threads", "3")
+                        .setting("log.retention.hours", "9")
+                        .topic("countries", topic -> topic.partitions(2))
+                        .topic("salaries"))
                 .deployTo(target);
         KafkaProducer<String, String> producer =
             Clients.producer(production.bootstrapServers(), Map.of());
@@ -171,13 +170,12 @@ class TwinTest {
 
         List<String> values = new ArrayList<>();
         consumer.assign(PartitionLeaders.of("countries", 2).toList());
-        Until.met(
-            () -> {
-              consumer
-                  .poll(Duration.ofMillis(100))
-                  .forEach(record -> values.add(record.partition() + " " + record.value()));
-              return values.size() >= 4;
-            });
+        Until.met(() -> {
+          consumer
+              .poll(Duration.ofMillis(100))
+              .forEach(record -> values.add(record.partition() + " " + record.value()));
+          return values.size() >= 4;
+        });
         assertThat(values)
             .containsExactlyInAnyOrder("0 country-0", "1 country-7", "1 country-8", "1 country-9");
         assertThat(consumer.endOffsets(PartitionLeaders.of("salaries", 1).toList()))
@@ -225,19 +223,17 @@ class TwinTest {
     ClusterSpec original =
         cluster("open")
             .kraft()
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .topic("clicks")
-                        .topic("orders")
-                        .setting("allow.everyone.if.no.acl.found", "true"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(1)
+                    .topic("clicks")
+                    .topic("orders")
+                    .setting("allow.everyone.if.no.acl.found", "true"))
             .expose(portForward())
-            .secured(
-                security ->
-                    security
-                        .plaintext("client", "old clients")
-                        .user("billing", user -> user.produce("orders")))
+            .secured(security ->
+                security
+                    .plaintext("client", "old clients")
+                    .user("billing", user -> user.produce("orders")))
             .build();
     try (EmbeddedDeployment twin = Twin.of(original).deployTo(target);
         Admin billing = Admin.create(twin.clientSettingsAs("billing"))) {
@@ -257,10 +253,9 @@ class TwinTest {
       assertThat(
               Planner.problems(
                   Twin.of(read.spec()).spec(), KubernetesFacts.builder().clusterId("any").build()))
-          .anyMatch(
-              problem ->
-                  problem.code() == ProblemCode.ORIGIN_DIFFERS
-                      && problem.value().endsWith("if they exist: orders"));
+          .anyMatch(problem ->
+              problem.code() == ProblemCode.ORIGIN_DIFFERS
+                  && problem.value().endsWith("if they exist: orders"));
     }
   }
 
@@ -291,26 +286,22 @@ class TwinTest {
                 Twin.of(
                     cluster("orders")
                         .kraft(3)
-                        .kafka(
-                            kafka ->
-                                kafka
-                                    .brokers(1)
-                                    .storage(persistent("100Gi"))
-                                    .topic("payments")
-                                    .topic("salaries"))
+                        .kafka(kafka ->
+                            kafka
+                                .brokers(1)
+                                .storage(persistent("100Gi"))
+                                .topic("payments")
+                                .topic("salaries"))
                         .mesh(Istio.istio())
-                        .secured(
-                            security ->
-                                security
-                                    .user("billing", user -> user.produce("payments"))
-                                    .user(
-                                        "audit",
-                                        user ->
-                                            user.consume("salaries")
-                                                .acl(
-                                                    acl ->
-                                                        acl.group("audit")
-                                                            .allow(AclSpec.Operation.ALL))))
+                        .secured(security ->
+                            security
+                                .user("billing", user -> user.produce("payments"))
+                                .user(
+                                    "audit",
+                                    user ->
+                                        user.consume("salaries")
+                                            .acl(acl ->
+                                                acl.group("audit").allow(AclSpec.Operation.ALL))))
                         .build()))
             .sharedBy(Sharing.CLASS);
 

@@ -91,10 +91,9 @@ class UncleanElectionTest {
                             .map(Endpoint::parse)
                             .toList()))) {
       KafkaRequests requests = KafkaRequests.of(admin);
-      Until.met(
-          () ->
-              own.replicas().leaderless().stream()
-                  .anyMatch(partition -> partition.topic().equals("ledger")));
+      Until.met(() ->
+          own.replicas().leaderless().stream()
+              .anyMatch(partition -> partition.topic().equals("ledger")));
       PartitionReplicas ledger =
           own.replicas().leaderless().stream()
               .filter(partition -> partition.topic().equals("ledger"))

@@ -75,15 +75,13 @@ class VerifyFailuresTest {
             .oneProcessPerNode()
             .deploy(
                 cluster("bad")
-                    .zookeeper(
-                        zookeeper ->
-                            zookeeper.servers(3).setting("maxSessionTimeout", LONG_TIMEOUT))
-                    .kafka(
-                        brokers ->
-                            brokers
-                                .brokers(3)
-                                .setting("zookeeper.session.timeout.ms", LONG_TIMEOUT)
-                                .setting("replica.lag.time.max.ms", LONG_TIMEOUT))
+                    .zookeeper(zookeeper ->
+                        zookeeper.servers(3).setting("maxSessionTimeout", LONG_TIMEOUT))
+                    .kafka(brokers ->
+                        brokers
+                            .brokers(3)
+                            .setting("zookeeper.session.timeout.ms", LONG_TIMEOUT)
+                            .setting("replica.lag.time.max.ms", LONG_TIMEOUT))
                     .expose(nodePortPerBroker())
                     .build());
     kafka.verify().orThrow();
@@ -93,14 +91,13 @@ class VerifyFailuresTest {
   void restartNodes() {
     List<CompletableFuture<Void>> restarts =
         kafka.nodes().stream()
-            .map(
-                node ->
-                    CompletableFuture.runAsync(
-                        () -> {
-                          node.resume();
-                          node.start();
-                        },
-                        threads))
+            .map(node ->
+                CompletableFuture.runAsync(
+                    () -> {
+                      node.resume();
+                      node.start();
+                    },
+                    threads))
             .toList();
     restarts.forEach(CompletableFuture::join);
     kafka.verify().orThrow();
@@ -121,37 +118,36 @@ class VerifyFailuresTest {
           () -> !BrokerQuestion.advertised(addresses().get(other), Until.LIMIT).containsKey(1));
     }
 
-    verify(
-        report -> {
-          assertThat(report.failures())
-              .extracting(ProbeResult::probe)
-              .containsOnly("registration", "replication", "who answers", "round trip");
-          assertThat(report.failures())
-              .filteredOn(failure -> !failure.probe().equals("replication"))
-              .allMatch(failure -> failure.subject().endsWith(" of broker 1"))
-              .hasSize(7);
-          ProbeResult registration = failure(report, "registration", "CLIENT of broker 1");
-          assertThat(registration.seen()).isEqualTo("not registered");
-          assertThat(registration.expected()).isEqualTo(kafka.bootstrapServers().split(",", -1)[1]);
-          assertThat(registration.cause()).contains("the broker is down");
-          assertThat(failure(report, "replication", "kafka").seen()).contains("__slipway_probe-0");
-          assertThat(failure(report, "round trip", "CLIENT of broker 1").toString())
-              .contains("depends on the failed probe 'registration'")
-              .hasLineCount(1);
-          assertThatThrownBy(report::orThrow)
-              .isInstanceOfSatisfying(
-                  VerificationException.class, e -> assertThat(e.report()).isSameAs(report))
-              .hasMessage(report.toString())
-              .hasMessageContaining("FAIL  registration  CLIENT of broker 1  not registered")
-              .hasMessageContaining("likely cause: the broker is down");
-          GoldenReport.assertMatches("stopped-broker", report);
-          JsonNode json = new ObjectMapper().readTree(report.toJson());
-          assertThat(json.path("passed").booleanValue()).isFalse();
-          assertThat(json.path("probes"))
-              .filteredOn(probe -> !probe.path("passed").booleanValue())
-              .hasSameSizeAs(report.failures())
-              .allMatch(probe -> !probe.path("cause").textValue().isBlank());
-        });
+    verify(report -> {
+      assertThat(report.failures())
+          .extracting(ProbeResult::probe)
+          .containsOnly("registration", "replication", "who answers", "round trip");
+      assertThat(report.failures())
+          .filteredOn(failure -> !failure.probe().equals("replication"))
+          .allMatch(failure -> failure.subject().endsWith(" of broker 1"))
+          .hasSize(7);
+      ProbeResult registration = failure(report, "registration", "CLIENT of broker 1");
+      assertThat(registration.seen()).isEqualTo("not registered");
+      assertThat(registration.expected()).isEqualTo(kafka.bootstrapServers().split(",", -1)[1]);
+      assertThat(registration.cause()).contains("the broker is down");
+      assertThat(failure(report, "replication", "kafka").seen()).contains("__slipway_probe-0");
+      assertThat(failure(report, "round trip", "CLIENT of broker 1").toString())
+          .contains("depends on the failed probe 'registration'")
+          .hasLineCount(1);
+      assertThatThrownBy(report::orThrow)
+          .isInstanceOfSatisfying(
+              VerificationException.class, e -> assertThat(e.report()).isSameAs(report))
+          .hasMessage(report.toString())
+          .hasMessageContaining("FAIL  registration  CLIENT of broker 1  not registered")
+          .hasMessageContaining("likely cause: the broker is down");
+      GoldenReport.assertMatches("stopped-broker", report);
+      JsonNode json = new ObjectMapper().readTree(report.toJson());
+      assertThat(json.path("passed").booleanValue()).isFalse();
+      assertThat(json.path("probes"))
+          .filteredOn(probe -> !probe.path("passed").booleanValue())
+          .hasSameSizeAs(report.failures())
+          .allMatch(probe -> !probe.path("cause").textValue().isBlank());
+    });
   }
 
   @Test
@@ -159,20 +155,19 @@ class VerifyFailuresTest {
     EmbeddedNode follower = kafka.server(2);
     follower.stop();
 
-    verify(
-        report -> {
-          assertThat(report.failures())
-              .extracting(ProbeResult::probe)
-              .containsExactly("role", "quorum");
-          ProbeResult role = failure(report, "role", follower.name());
-          assertThat(role.seen()).contains("refused");
-          assertThat(role.expected()).isEqualTo("leader or follower");
-          assertThat(role.cause()).contains("the ZooKeeper server does not run");
-          ProbeResult quorum = failure(report, "quorum", "zookeeper");
-          assertThat(quorum.seen()).contains("is the leader, with 1 of 2 followers in sync");
-          assertThat(quorum.expected()).isEqualTo("one leader, 2 followers in sync");
-          assertThat(quorum.cause()).contains("a follower is down");
-        });
+    verify(report -> {
+      assertThat(report.failures())
+          .extracting(ProbeResult::probe)
+          .containsExactly("role", "quorum");
+      ProbeResult role = failure(report, "role", follower.name());
+      assertThat(role.seen()).contains("refused");
+      assertThat(role.expected()).isEqualTo("leader or follower");
+      assertThat(role.cause()).contains("the ZooKeeper server does not run");
+      ProbeResult quorum = failure(report, "quorum", "zookeeper");
+      assertThat(quorum.seen()).contains("is the leader, with 1 of 2 followers in sync");
+      assertThat(quorum.expected()).isEqualTo("one leader, 2 followers in sync");
+      assertThat(quorum.cause()).contains("a follower is down");
+    });
   }
 
   @Test
@@ -183,17 +178,14 @@ class VerifyFailuresTest {
     Endpoint third = kafka.plan().servers().get(2).client();
     Until.met(() -> !FourLetterWord.ask("srvr", third, Until.LIMIT).contains("Mode:"));
 
-    verify(
-        report -> {
-          assertThat(report.failures()).extracting(ProbeResult::probe).contains("role", "quorum");
-          assertThat(failure(report, "role", kafka.server(1).name()).cause())
-              .contains("does not run");
-          assertThat(failure(report, "role", kafka.server(3).name()).cause())
-              .contains("has no quorum");
-          ProbeResult quorum = failure(report, "quorum", "zookeeper");
-          assertThat(quorum.seen()).isEqualTo("0 leaders");
-          assertThat(quorum.cause()).contains("more than half of the servers must run");
-        });
+    verify(report -> {
+      assertThat(report.failures()).extracting(ProbeResult::probe).contains("role", "quorum");
+      assertThat(failure(report, "role", kafka.server(1).name()).cause()).contains("does not run");
+      assertThat(failure(report, "role", kafka.server(3).name()).cause()).contains("has no quorum");
+      ProbeResult quorum = failure(report, "quorum", "zookeeper");
+      assertThat(quorum.seen()).isEqualTo("0 leaders");
+      assertThat(quorum.cause()).contains("more than half of the servers must run");
+    });
   }
 
   @Test
@@ -202,19 +194,18 @@ class VerifyFailuresTest {
   void reportsPausedBroker() {
     kafka.broker(2).pause();
 
-    verify(
-        report -> {
-          assertThat(report.failures())
-              .extracting(ProbeResult::probe)
-              .containsOnly("who answers", "round trip");
-          assertThat(failure(report, "who answers", "EXTERNAL of broker 2").seen())
-              .startsWith("no response from ");
-          assertThat(failure(report, "round trip", "EXTERNAL of broker 2").cause())
-              .startsWith("the broker does not respond");
-          // Records of other brokers still wait for its replica.
-          assertThat(failure(report, "round trip", "EXTERNAL of broker 0").cause())
-              .contains("has to wait for broker [2]");
-        });
+    verify(report -> {
+      assertThat(report.failures())
+          .extracting(ProbeResult::probe)
+          .containsOnly("who answers", "round trip");
+      assertThat(failure(report, "who answers", "EXTERNAL of broker 2").seen())
+          .startsWith("no response from ");
+      assertThat(failure(report, "round trip", "EXTERNAL of broker 2").cause())
+          .startsWith("the broker does not respond");
+      // Records of other brokers still wait for its replica.
+      assertThat(failure(report, "round trip", "EXTERNAL of broker 0").cause())
+          .contains("has to wait for broker [2]");
+    });
   }
 
   @Test
@@ -228,23 +219,21 @@ class VerifyFailuresTest {
     try {
       // The brokers are notified one after the other.
       for (Endpoint address : addresses()) {
-        Until.met(
-            () ->
-                elsewhere.equals(
-                    String.valueOf(BrokerQuestion.advertised(address, Until.LIMIT).get(0))));
+        Until.met(() ->
+            elsewhere.equals(
+                String.valueOf(BrokerQuestion.advertised(address, Until.LIMIT).get(0))));
       }
 
-      verify(
-          report -> {
-            assertThat(report.failures())
-                .extracting(ProbeResult::subject)
-                .containsOnly("EXTERNAL of broker 0");
-            ProbeResult registration = failure(report, "registration", "EXTERNAL of broker 0");
-            assertThat(registration.seen()).isEqualTo(elsewhere);
-            assertThat(registration.expected()).isEqualTo(planned);
-            assertThat(registration.cause()).contains("advertised address was changed");
-            assertThat(failure(report, "round trip", "EXTERNAL of broker 0").cause()).isNotBlank();
-          });
+      verify(report -> {
+        assertThat(report.failures())
+            .extracting(ProbeResult::subject)
+            .containsOnly("EXTERNAL of broker 0");
+        ProbeResult registration = failure(report, "registration", "EXTERNAL of broker 0");
+        assertThat(registration.seen()).isEqualTo(elsewhere);
+        assertThat(registration.expected()).isEqualTo(planned);
+        assertThat(registration.cause()).contains("advertised address was changed");
+        assertThat(failure(report, "round trip", "EXTERNAL of broker 0").cause()).isNotBlank();
+      });
     } finally {
       removeSetting(broker, "advertised.listeners");
     }
@@ -299,10 +288,9 @@ class VerifyFailuresTest {
       alter(leader, "leader.replication.throttled.rate", "1");
       // A broker applies changes in order: once it has this one, it has the earlier ones, too.
       alter(leader, SEGMENT, "1073741823");
-      Until.met(
-          () ->
-              admin.describeConfigs(List.of(leader)).all().get().values().stream()
-                  .anyMatch(now -> now.get(SEGMENT).value().equals("1073741823")));
+      Until.met(() ->
+          admin.describeConfigs(List.of(leader)).all().get().values().stream()
+              .anyMatch(now -> now.get(SEGMENT).value().equals("1073741823")));
       admin
           .alterPartitionReassignments(
               Map.of(
@@ -312,16 +300,13 @@ class VerifyFailuresTest {
           .get();
       // The controller notifies brokers one after the other, and any of them may answer the
       // request.
-      verify(
-          report -> {
-            assertThat(report.failures())
-                .extracting(ProbeResult::probe)
-                .containsExactly("replication");
-            ProbeResult replication = failure(report, "replication", "kafka");
-            assertThat(replication.seen()).contains("1 of 4 partitions").contains("lagging-0");
-            assertThat(replication.expected()).isEqualTo("every partition in sync");
-            assertThat(replication.cause()).contains("still replicates");
-          });
+      verify(report -> {
+        assertThat(report.failures()).extracting(ProbeResult::probe).containsExactly("replication");
+        ProbeResult replication = failure(report, "replication", "kafka");
+        assertThat(replication.seen()).contains("1 of 4 partitions").contains("lagging-0");
+        assertThat(replication.expected()).isEqualTo("every partition in sync");
+        assertThat(replication.cause()).contains("still replicates");
+      });
     } finally {
       removeSetting(leader, "leader.replication.throttled.rate");
       removeSetting(leader, SEGMENT);
@@ -338,17 +323,15 @@ class VerifyFailuresTest {
     List.of(0, 1, 2).forEach(id -> kafka.broker(id).stop());
     List.of(1, 2, 3).forEach(id -> kafka.server(id).kill());
 
-    verify(
-        report -> {
-          assertThat(report.results()).isNotEmpty().allMatch(result -> !result.passed());
-          assertThat(report.results())
-              .extracting(ProbeResult::cause)
-              .allMatch(cause -> !cause.isBlank());
-          assertThat(report.failures())
-              .extracting(ProbeResult::probe)
-              .contains(
-                  "role", "quorum", "registration", "controller", "replication", "round trip");
-        });
+    verify(report -> {
+      assertThat(report.results()).isNotEmpty().allMatch(result -> !result.passed());
+      assertThat(report.results())
+          .extracting(ProbeResult::cause)
+          .allMatch(cause -> !cause.isBlank());
+      assertThat(report.failures())
+          .extracting(ProbeResult::probe)
+          .contains("role", "quorum", "registration", "controller", "replication", "round trip");
+    });
   }
 
   @Test
@@ -363,12 +346,11 @@ class VerifyFailuresTest {
         .forEach(ProcessHandle::destroyForcibly);
     Until.met(() -> stopped().isPresent());
 
-    verify(
-        report -> {
-          String victim = stopped().orElseThrow().name();
-          assertThat(report.notes())
-              .anyMatch(note -> note.startsWith(victim + " ended unexpectedly: its JVM"));
-        });
+    verify(report -> {
+      String victim = stopped().orElseThrow().name();
+      assertThat(report.notes())
+          .anyMatch(note -> note.startsWith(victim + " ended unexpectedly: its JVM"));
+    });
   }
 
   private Optional<EmbeddedNode> stopped() {

@@ -117,13 +117,11 @@ class VerifyTest {
             .toList();
 
     assertThat(reports).allMatch(VerificationReport::passed);
-    Until.met(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !before.contains(thread))
-                .noneMatch(
-                    thread ->
-                        thread.getName().contains("kafka") || thread.getName().contains("verify")));
+    Until.met(() ->
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(thread -> !before.contains(thread))
+            .noneMatch(thread ->
+                thread.getName().contains("kafka") || thread.getName().contains("verify")));
   }
 
   @Test

@@ -44,11 +44,10 @@ class ZooKeeperLeaderLossTest {
         Until.met(() -> !status(follower).matches("(?s).*Outstanding: 1?\\d\\b.*Mode: follower.*"));
         kafka.server(leader.id()).kill();
 
-        Until.met(
-            () -> {
-              assertThat(kafka.server(follower.id()).state()).isEqualTo(ClusterNode.State.RUNNING);
-              return followers.stream().anyMatch(this::isLeader);
-            });
+        Until.met(() -> {
+          assertThat(kafka.server(follower.id()).state()).isEqualTo(ClusterNode.State.RUNNING);
+          return followers.stream().anyMatch(this::isLeader);
+        });
       } finally {
         client.close();
       }

@@ -50,10 +50,9 @@ class CustomResourceApiServerTest {
         stored ->
             stored.getStatus().getConditions() != null
                 && stored.getStatus().getConditions().stream()
-                    .anyMatch(
-                        condition ->
-                            condition.getType().equals("Established")
-                                && condition.getStatus().equals("True")),
+                    .anyMatch(condition ->
+                        condition.getType().equals("Established")
+                            && condition.getStatus().equals("True")),
         5,
         TimeUnit.MINUTES);
   }
@@ -85,11 +84,10 @@ class CustomResourceApiServerTest {
             .informOnCondition(all -> all.get(0).getMetadata().getGeneration() == 2);
     clusters
         .withName("cluster-0")
-        .edit(
-            cluster -> {
-              cluster.setSpec(changed);
-              return cluster;
-            });
+        .edit(cluster -> {
+          cluster.setSpec(changed);
+          return cluster;
+        });
 
     assertThat(watched.get(5, TimeUnit.MINUTES))
         .map(KafkaCluster::getSpec)
@@ -116,13 +114,13 @@ class CustomResourceApiServerTest {
           .resource(
               FABRIC8.unmarshal(
                   """
-          apiVersion: manual.example.com/v1
-          kind: KafkaCluster
-          metadata: {name: with-%s}
-          spec:
-            quorum: {kind: combined-kraft}
-            kafka: {brokers: %s, settings: {num.io.threads: 16}, resources: {cpu: 0.5}}
-          """
+                  apiVersion: manual.example.com/v1
+                  kind: KafkaCluster
+                  metadata: {name: with-%s}
+                  spec:
+                    quorum: {kind: combined-kraft}
+                    kafka: {brokers: %s, settings: {num.io.threads: 16}, resources: {cpu: 0.5}}
+                  """
                       .formatted(brokers, brokers),
                   GenericKubernetesResource.class))
           .create();

@@ -30,11 +30,10 @@ final class Descriptions {
     }
     return commentBefore(type, "public [\\w<>,. ]+ " + name + "\\(")
         .map(comment -> plain(type, comment))
-        .or(
-            () ->
-                type.getSuperclass() == Object.class
-                    ? Optional.empty()
-                    : of(type.getSuperclass(), name));
+        .or(() ->
+            type.getSuperclass() == Object.class
+                ? Optional.empty()
+                : of(type.getSuperclass(), name));
   }
 
   private static Optional<String> comment(Class<?> type) {
@@ -58,10 +57,9 @@ final class Descriptions {
   private static String source(Class<?> type) {
     return SpecDocuments.text(
         MODULES.stream()
-            .map(
-                module ->
-                    SpecDocuments.ROOT.resolve(
-                        module + "/src/main/java/" + type.getName().replace('.', '/') + ".java"))
+            .map(module ->
+                SpecDocuments.ROOT.resolve(
+                    module + "/src/main/java/" + type.getName().replace('.', '/') + ".java"))
             .filter(Files::exists)
             .findFirst()
             .orElseThrow());
@@ -74,17 +72,14 @@ final class Descriptions {
     String text =
         INLINE_TAG
             .matcher(paragraph)
-            .replaceAll(
-                tag ->
-                    Matcher.quoteReplacement(
-                        switch (tag.group(2).startsWith("#DEFAULT") ? "value" : tag.group(1)) {
-                          case "value" -> constant(type, tag.group(2));
-                          case "link", "linkplain" ->
-                              tag.group(2)
-                                  .replaceAll("\\(.*?\\)", "")
-                                  .replaceFirst("^\\S+ |^.*#", "");
-                          default -> tag.group(2);
-                        }))
+            .replaceAll(tag ->
+                Matcher.quoteReplacement(
+                    switch (tag.group(2).startsWith("#DEFAULT") ? "value" : tag.group(1)) {
+                      case "value" -> constant(type, tag.group(2));
+                      case "link", "linkplain" ->
+                          tag.group(2).replaceAll("\\(.*?\\)", "").replaceFirst("^\\S+ |^.*#", "");
+                      default -> tag.group(2);
+                    }))
             .strip()
             .replaceFirst("^(Sets|Returns|Checks) ", "")
             .replaceFirst(" that \\w+ has added", "");

@@ -60,13 +60,12 @@ class DocumentErrorsTest {
 
     assertThat(methods)
         .hasSizeGreaterThan(60)
-        .allSatisfy(
-            method -> {
-              String spelled = SpecDocument.spell(method + "(...)");
-              assertThat(spelled).as("add the method to DslNames").startsWith("`");
-              assertThat(PROPERTY.matcher(spelled).results().map(name -> name.group(1)).findFirst())
-                  .hasValueSatisfying(name -> assertThat(properties).contains(name));
-            });
+        .allSatisfy(method -> {
+          String spelled = SpecDocument.spell(method + "(...)");
+          assertThat(spelled).as("add the method to DslNames").startsWith("`");
+          assertThat(PROPERTY.matcher(spelled).results().map(name -> name.group(1)).findFirst())
+              .hasValueSatisfying(name -> assertThat(properties).contains(name));
+        });
   }
 
   @Test
@@ -98,9 +97,8 @@ class DocumentErrorsTest {
       objects.put(place, object);
       object.properties().stream()
           .filter(property -> property.getKey().matches("[a-zA-Z]+"))
-          .forEach(
-              property ->
-                  addObjects(place + "." + property.getKey(), property.getValue(), objects));
+          .forEach(property ->
+              addObjects(place + "." + property.getKey(), property.getValue(), objects));
     }
     for (int i = 0; node.isArray() && i < node.size(); i++) {
       addObjects(place + "[" + i + "]", node.get(i), objects);

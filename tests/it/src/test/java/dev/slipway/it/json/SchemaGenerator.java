@@ -154,14 +154,13 @@ final class SchemaGenerator {
         .putObject(property)
         .put("type", "string")
         .set(base.isSealed() ? "enum" : "examples", mapper.valueToTree(kinds.keySet()));
-    kinds.forEach(
-        (kind, type) -> {
-          ObjectNode rule = definition.withArrayProperty("allOf").addObject();
-          ObjectNode condition = rule.putObject("if");
-          condition.putArray("required").add(property);
-          condition.putObject("properties").putObject(property).put("const", kind);
-          rule.set("then", reference(type));
-        });
+    kinds.forEach((kind, type) -> {
+      ObjectNode rule = definition.withArrayProperty("allOf").addObject();
+      ObjectNode condition = rule.putObject("if");
+      condition.putArray("required").add(property);
+      condition.putObject("properties").putObject(property).put("const", kind);
+      rule.set("then", reference(type));
+    });
   }
 
   private static Map<String, Class<?>> kinds(Class<?> base) {
@@ -184,14 +183,13 @@ final class SchemaGenerator {
     ObjectNode properties = definition.put("additionalProperties", false).putObject("properties");
     for (Class<?> base : type.getInterfaces()) {
       kinds(base)
-          .forEach(
-              (kind, subtype) -> {
-                if (subtype == type) {
-                  String property = base.getAnnotation(JsonTypeInfo.class).property();
-                  properties.putObject(property).put("const", kind);
-                  definition.withArrayProperty("required").add(property);
-                }
-              });
+          .forEach((kind, subtype) -> {
+            if (subtype == type) {
+              String property = base.getAnnotation(JsonTypeInfo.class).property();
+              properties.putObject(property).put("const", kind);
+              definition.withArrayProperty("required").add(property);
+            }
+          });
     }
     if (type == ListenerSpec.class) {
       definition
@@ -223,11 +221,10 @@ final class SchemaGenerator {
         Stream.<Executable>concat(
                 Stream.of(created.getDeclaredConstructors()),
                 Stream.of(created.getDeclaredMethods()))
-            .filter(
-                creator ->
-                    creator.isAnnotationPresent(JsonCreator.class)
-                        && creator.getAnnotation(JsonCreator.class).mode()
-                            == JsonCreator.Mode.DELEGATING)
+            .filter(creator ->
+                creator.isAnnotationPresent(JsonCreator.class)
+                    && creator.getAnnotation(JsonCreator.class).mode()
+                        == JsonCreator.Mode.DELEGATING)
             .<Class<?>>map(creator -> creator.getParameterTypes()[0])
             .findFirst()
             .orElse(created);

@@ -29,10 +29,9 @@ final class SpecDocuments {
       List<String> documents =
           Stream.concat(
                   files
-                      .filter(
-                          file ->
-                              file.endsWith("spec.json")
-                                  || file.resolveSibling("").endsWith("specifications"))
+                      .filter(file ->
+                          file.endsWith("spec.json")
+                              || file.resolveSibling("").endsWith("specifications"))
                       .filter(file -> file.toString().endsWith(".json"))
                       .sorted()
                       .map(SpecDocuments::text),

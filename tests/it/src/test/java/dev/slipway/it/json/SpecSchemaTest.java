@@ -97,15 +97,15 @@ class SpecSchemaTest {
       delimiter = '|',
       textBlock =
           """
-      mesh: {kind: linkerd, any: [1]}                        |
-      listeners: [{exposure: {kind: tcp-route, gateway: a}}] |
-      mesh: {kind: istio, revison: a}                        | $.spec.mesh
-      mesh: {revision: a}                                    | $.spec.mesh
-      listeners: [{exposure: {kind: host-port, port: 0}}]    | $.spec.listeners[0].exposure.port
-      quorum: {kind: raft}                                   | $.spec.quorum.kind
-      quorum: {kind: kraft}                                  | $.spec.quorum
-      kafka: {brokers: 3, resources: {heap: 2GB}}            | $.spec.kafka.resources.heap
-      """)
+          mesh: {kind: linkerd, any: [1]}                        |
+          listeners: [{exposure: {kind: tcp-route, gateway: a}}] |
+          mesh: {kind: istio, revison: a}                        | $.spec.mesh
+          mesh: {revision: a}                                    | $.spec.mesh
+          listeners: [{exposure: {kind: host-port, port: 0}}]    | $.spec.listeners[0].exposure.port
+          quorum: {kind: raft}                                   | $.spec.quorum.kind
+          quorum: {kind: kraft}                                  | $.spec.quorum
+          kafka: {brokers: 3, resources: {heap: 2GB}}            | $.spec.kafka.resources.heap
+          """)
   void acceptsPlugInsAndReportsEachMistakeOnce(String property, @Nullable String place) {
     ObjectNode document = tree(inManual("json", SpecJson.API_VERSION));
     document.withObjectProperty("spec").setAll(tree(property));

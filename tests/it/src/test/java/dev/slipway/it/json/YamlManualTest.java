@@ -41,22 +41,20 @@ class YamlManualTest {
   void hasProductionExampleInBothLanguages() {
     var spec =
         cluster("orders")
-            .kraft(
-                k ->
-                    k.controllers(3)
-                        .storage("20Gi")
-                        .resources(r -> r.memory("4Gi").cpu("1"))
-                        .placement(p -> p.spread(overZones(3))))
-            .kafka(
-                k ->
-                    k.brokers(6)
-                        .version("4.3.1")
-                        .storage("2Ti")
-                        .resources(r -> r.memory("32Gi").cpu("4"))
-                        .placement(p -> p.spread(overZones(3)))
-                        .zonesAsRacks()
-                        .pod(p -> p.gracePeriod(Duration.ofMinutes(10)))
-                        .topic("payments", t -> t.partitions(24)))
+            .kraft(k ->
+                k.controllers(3)
+                    .storage("20Gi")
+                    .resources(r -> r.memory("4Gi").cpu("1"))
+                    .placement(p -> p.spread(overZones(3))))
+            .kafka(k ->
+                k.brokers(6)
+                    .version("4.3.1")
+                    .storage("2Ti")
+                    .resources(r -> r.memory("32Gi").cpu("4"))
+                    .placement(p -> p.spread(overZones(3)))
+                    .zonesAsRacks()
+                    .pod(p -> p.gracePeriod(Duration.ofMinutes(10)))
+                    .topic("payments", t -> t.partitions(24)))
             .expose(
                 loadBalancerPerBroker().port(9094).hostTemplate("broker-{id}.kafka.example.com"))
             .secured(s -> s.user("checkout", u -> u.produce("payments")))

@@ -30,11 +30,10 @@ class AnnotationTest {
     try (Deployment kafka =
             cluster()
                 .kraft()
-                .kafka(
-                    brokers ->
-                        brokers
-                            .brokers(1)
-                            .setting("create.topic.policy.class.name", NoCoffee.class.getName()))
+                .kafka(brokers ->
+                    brokers
+                        .brokers(1)
+                        .setting("create.topic.policy.class.name", NoCoffee.class.getName()))
                 .deployTo(EmbeddedTarget.create().pluginsOf(NoCoffee.class));
         TestClient client = TestClient.of(kafka)) {
       client.createTopic("tea", 1);

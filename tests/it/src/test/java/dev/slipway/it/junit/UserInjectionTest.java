@@ -29,11 +29,10 @@ class UserInjectionTest {
               cluster("users")
                   .kraft(1)
                   .kafka(kafka -> kafka.brokers(1).topic("payments"))
-                  .secured(
-                      security ->
-                          security
-                              .user("checkout", user -> user.produce("payments"))
-                              .user("ledger", user -> user.consume("payments").group("ledger-*")))
+                  .secured(security ->
+                      security
+                          .user("checkout", user -> user.produce("payments"))
+                          .user("ledger", user -> user.consume("payments").group("ledger-*")))
                   .build())
           .sharedBy(Sharing.CLASS);
 

@@ -14,13 +14,12 @@ final class AddressChangeProgram {
   public static void main(String[] arguments) {
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
       RealCluster.target(client)
-          .progress(
-              event -> {
-                if (event.message().startsWith("broker 0 now advertises ")
-                    && event.message().contains(arguments[0])) {
-                  Runtime.getRuntime().halt(EXIT_CODE);
-                }
-              })
+          .progress(event -> {
+            if (event.message().startsWith("broker 0 now advertises ")
+                && event.message().contains(arguments[0])) {
+              Runtime.getRuntime().halt(EXIT_CODE);
+            }
+          })
           .deploy(DynamicListenersClusterTest.loadBalancerSpec())
           .close();
     }

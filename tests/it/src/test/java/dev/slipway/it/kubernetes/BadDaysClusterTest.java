@@ -72,27 +72,22 @@ class BadDaysClusterTest {
 
   private static ClusterSpec spec(int brokers, int requests) {
     return cluster(NAME)
-        .kraft(
-            kraft ->
-                kraft
-                    .controllers(3)
-                    .storage(persistent("1Gi"))
-                    .resources(resources -> resources.heap("192Mi")))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(brokers)
-                    .version("3.9.2")
-                    .storage(persistent("1Gi"))
-                    .resources(resources -> resources.heap("320Mi"))
-                    .placement(
-                        placement ->
-                            placement
-                                .spread(SpreadSpec.overZones(3))
-                                .nodeSelector(AVAILABLE, "true"))
-                    .setting("auto.leader.rebalance.enable", "false")
-                    .setting("replica.fetch.max.bytes", Integer.toString(FETCH_BYTES))
-                    .setting("queued.max.requests", Integer.toString(requests)))
+        .kraft(kraft ->
+            kraft
+                .controllers(3)
+                .storage(persistent("1Gi"))
+                .resources(resources -> resources.heap("192Mi")))
+        .kafka(kafka ->
+            kafka
+                .brokers(brokers)
+                .version("3.9.2")
+                .storage(persistent("1Gi"))
+                .resources(resources -> resources.heap("320Mi"))
+                .placement(placement ->
+                    placement.spread(SpreadSpec.overZones(3)).nodeSelector(AVAILABLE, "true"))
+                .setting("auto.leader.rebalance.enable", "false")
+                .setting("replica.fetch.max.bytes", Integer.toString(FETCH_BYTES))
+                .setting("queued.max.requests", Integer.toString(requests)))
         .expose(loadBalancerPerBroker().openToAll())
         .monitoring(monitoring -> {})
         .build();
@@ -217,11 +212,10 @@ class BadDaysClusterTest {
         producer.send(new ProducerRecord<>("moving", "x".repeat(FETCH_BYTES))).get();
       }
       // The rate covers only the last seconds, in which a busy follower may have fetched nothing.
-      Until.met(
-          () -> {
-            producer.send(new ProducerRecord<>("throttled", "x")).get();
-            return metric(to, "kafka_server_followerreplication_byte_rate") > 0;
-          });
+      Until.met(() -> {
+        producer.send(new ProducerRecord<>("throttled", "x")).get();
+        return metric(to, "kafka_server_followerreplication_byte_rate") > 0;
+      });
     }
     admin
         .alterPartitionReassignments(
@@ -237,10 +231,9 @@ class BadDaysClusterTest {
     claim("controller-1").delete();
     pod("controller-1").delete();
     PodEvents.await(real.client(), NAME, NAME + "-controller-1", former, "it doesn't vote");
-    Until.met(
-        () ->
-            admin.describeMetadataQuorum().quorumInfo().get().observers().stream()
-                .anyMatch(observer -> observer.replicaId() == 10_001));
+    Until.met(() ->
+        admin.describeMetadataQuorum().quorumInfo().get().observers().stream()
+            .anyMatch(observer -> observer.replicaId() == 10_001));
 
     assertThat(pod("controller-1").isReady()).isFalse();
     assertThat(pod("controller-0").evict()).isFalse();
@@ -262,11 +255,10 @@ class BadDaysClusterTest {
     real.target().deploy(spec(3, 500)).close();
     nodes.forEach(node -> setAvailable(node, true));
     assertThat(pod("broker-3").get()).isNull();
-    Until.met(
-        () ->
-            SlowFollowers.partitions(admin)
-                .allMatch(
-                    partition -> partition.isr().size() == 3 && partition.replicas().size() == 3));
+    Until.met(() ->
+        SlowFollowers.partitions(admin)
+            .allMatch(
+                partition -> partition.isr().size() == 3 && partition.replicas().size() == 3));
   }
 
   /** Tests the remedy for a leader that adds no follower to the replicas in sync. */
@@ -279,16 +271,14 @@ class BadDaysClusterTest {
     List<TopicPartitionInfo> before = SlowFollowers.partitions(admin).toList();
     assertThat(new KafkaAdmin(KafkaRequests.of(admin)).replicas().changeLeadersOf(3))
         .isEqualTo(before.stream().filter(ofDead).count());
-    Until.met(
-        () -> {
-          List<TopicPartitionInfo> after = SlowFollowers.partitions(admin).toList();
-          return IntStream.range(0, before.size())
-              .allMatch(
-                  i ->
-                      after.get(i).replicas().equals(before.get(i).replicas())
-                          && ofDead.test(before.get(i))
-                              != after.get(i).leader().equals(before.get(i).leader()));
-        });
+    Until.met(() -> {
+      List<TopicPartitionInfo> after = SlowFollowers.partitions(admin).toList();
+      return IntStream.range(0, before.size())
+          .allMatch(i ->
+              after.get(i).replicas().equals(before.get(i).replicas())
+                  && ofDead.test(before.get(i))
+                      != after.get(i).leader().equals(before.get(i).leader()));
+    });
   }
 
   /** Drains the Kubernetes node of a broker, whose volume is then attached to another one. */
@@ -352,11 +342,10 @@ class BadDaysClusterTest {
     real.target()
         .deploy(
             cluster(former)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .setting("log.retention.ms", "3600000")
-                            .setting("num.replica.fetchers", "4"))
+                .kafka(kafka ->
+                    kafka
+                        .setting("log.retention.ms", "3600000")
+                        .setting("num.replica.fetchers", "4"))
                 .build())
         .close();
     PodResource broker = pod("broker-1");
@@ -364,26 +353,22 @@ class BadDaysClusterTest {
     new PodShell(real.client(), NAME, NAME + "-broker-1")
         .run(
             "until grep -q ^log.retention.ms /etc/slipway/$POD_NAME.properties; do sleep 0.2; done; kill 1");
-    Until.met(
-        () ->
-            broker.get().getStatus().getContainerStatuses().get(0).getRestartCount() > 0
-                && broker.isReady());
+    Until.met(() ->
+        broker.get().getStatus().getContainerStatuses().get(0).getRestartCount() > 0
+            && broker.isReady());
     Changes changes = real.target().diff(former);
     assertThat(changes.summary().restarts()).as(changes.toString()).isEqualTo(1);
 
     real.target().deployApproved(former, changes.summary().approval()).close();
 
-    Until.met(
-        () ->
-            new KafkaAdmin(KafkaRequests.of(admin))
-                    .settings(List.of("log.retention.ms", "num.replica.fetchers"), List.of(0, 1, 2))
-                    .values()
-                    .stream()
-                    .allMatch(
-                        Map.of(
-                                "num.replica.fetchers",
-                                new SettingInForce("1", false, Optional.empty()))
-                            ::equals));
+    Until.met(() ->
+        new KafkaAdmin(KafkaRequests.of(admin))
+                .settings(List.of("log.retention.ms", "num.replica.fetchers"), List.of(0, 1, 2))
+                .values()
+                .stream()
+                .allMatch(
+                    Map.of("num.replica.fetchers", new SettingInForce("1", false, Optional.empty()))
+                        ::equals));
     assertThat(real.target().diff(former).isEmpty()).isTrue();
   }
 

@@ -56,27 +56,25 @@ class CaReplacementClusterTest {
             .build();
     CompletableFuture<KubernetesDeployment> deployed =
         CompletableFuture.supplyAsync(() -> target.deploy(spec));
-    Until.met(
-        () ->
-            deployed.isDone()
-                || real.client().pods().inNamespace(name).withName(name + "-broker-0").isReady());
+    Until.met(() ->
+        deployed.isDone()
+            || real.client().pods().inNamespace(name).withName(name + "-broker-0").isReady());
     assertThat(deployed).isNotDone();
     real.client()
         .services()
         .inNamespace(name)
         .withName(name + "-broker-0-external-lb")
-        .editStatus(
-            service ->
-                service
-                    .edit()
-                    .editStatus()
-                    .withNewLoadBalancer()
-                    .addNewIngress()
-                    .withIp("10.99.1.170")
-                    .endIngress()
-                    .endLoadBalancer()
-                    .endStatus()
-                    .build());
+        .editStatus(service ->
+            service
+                .edit()
+                .editStatus()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp("10.99.1.170")
+                .endIngress()
+                .endLoadBalancer()
+                .endStatus()
+                .build());
 
     try (KubernetesDeployment kafka = deployed.join()) {
       Map<String, Object> former = kafka.clientSettings("billing");
@@ -102,10 +100,9 @@ class CaReplacementClusterTest {
           new Credentials(
                   Map.of("ca.crt", String.valueOf(forwarded.get("ssl.truststore.certificates"))))
               .as("billing", kafka.plan().listener("local"));
-      assertThatThrownBy(
-              () ->
-                  BrokerQuestion.advertised(
-                      Endpoint.parse(kafka.bootstrapServers("local")), anonymous, Until.LIMIT))
+      assertThatThrownBy(() ->
+              BrokerQuestion.advertised(
+                  Endpoint.parse(kafka.bootstrapServers("local")), anonymous, Until.LIMIT))
           .isInstanceOf(IOException.class);
 
       real.client().secrets().inNamespace(name).withName(name + "-ca").delete();

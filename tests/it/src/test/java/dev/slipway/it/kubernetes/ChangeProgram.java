@@ -18,13 +18,12 @@ final class ChangeProgram {
     ClusterSpec spec = SpecJson.create().read(Files.readString(Path.of(arguments[0])));
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
       RealCluster.target(client)
-          .progress(
-              messages -> {
-                System.out.println(messages);
-                if (messages.message().contains(arguments[1])) {
-                  Runtime.getRuntime().halt(EXIT_CODE);
-                }
-              })
+          .progress(messages -> {
+            System.out.println(messages);
+            if (messages.message().contains(arguments[1])) {
+              Runtime.getRuntime().halt(EXIT_CODE);
+            }
+          })
           .deploy(spec)
           .close();
     }

@@ -46,9 +46,8 @@ class CheckedExposuresTest {
       } else {
         Stream.of(factory.getReturnType().getDeclaredMethods())
             .filter(method -> Modifier.isPublic(method.getModifiers()))
-            .forEach(
-                method ->
-                    expressions.put(call(factory) + "." + call(method), method.getReturnType()));
+            .forEach(method ->
+                expressions.put(call(factory) + "." + call(method), method.getReturnType()));
       }
     }
     return expressions;

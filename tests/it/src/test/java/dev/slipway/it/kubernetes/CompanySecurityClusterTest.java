@@ -208,16 +208,14 @@ class CompanySecurityClusterTest {
         .listener("tls", 9093)
         .expose("corp", nodePortPerBroker())
         .expose("sso", nodePortPerBroker())
-        .secured(
-            security ->
-                security
-                    .listener("tls", Authentication.SCRAM_SHA_512)
-                    .listener("corp", listener -> listener.clientCa("company-ca"))
-                    .listener("sso", provider::addTo)
-                    .user("billing", user -> user.subject(BILLING).produce("payments"))
-                    .user(
-                        "jane",
-                        user -> user.authentication(Authentication.OAUTH).produce("payments")))
+        .secured(security ->
+            security
+                .listener("tls", Authentication.SCRAM_SHA_512)
+                .listener("corp", listener -> listener.clientCa("company-ca"))
+                .listener("sso", provider::addTo)
+                .user("billing", user -> user.subject(BILLING).produce("payments"))
+                .user(
+                    "jane", user -> user.authentication(Authentication.OAUTH).produce("payments")))
         .monitoring(monitoring -> monitoring.rulesConfigMap("company-rules"))
         .inExistingNamespace(name)
         .build();

@@ -57,9 +57,8 @@ class ControllerDataLossTest {
     kafka =
         pods.create(
             cluster("loss")
-                .kraft(
-                    quorum ->
-                        quorum.controllers(3).storage(persistent("1Gi")).settings(LONG_TIMEOUTS))
+                .kraft(quorum ->
+                    quorum.controllers(3).storage(persistent("1Gi")).settings(LONG_TIMEOUTS))
                 .kafka(brokers -> brokers.brokers(1).version("3.9.2").storage(persistent("1Gi")))
                 .build(),
             temp);
@@ -69,10 +68,9 @@ class ControllerDataLossTest {
     kafka.awaitQuorum(name(0));
     kafka.start(BROKER);
     try (Admin admin = admin()) {
-      Until.met(
-          () ->
-              admin.describeMetadataQuorum().quorumInfo().get().voters().stream()
-                  .allMatch(voter -> voter.logEndOffset() > 0));
+      Until.met(() ->
+          admin.describeMetadataQuorum().quorumInfo().get().voters().stream()
+              .allMatch(voter -> voter.logEndOffset() > 0));
     }
     // A deployment does the same once the quorum is ready.
     kafka.write("loss-controller", DataValidation.EXEMPT, "");

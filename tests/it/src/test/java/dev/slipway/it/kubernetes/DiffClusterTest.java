@@ -83,29 +83,26 @@ class DiffClusterTest {
       ClusterSpec.Builder spec =
           cluster(NAME)
               .zookeeper(zookeeper -> zookeeper.servers(1).storage(persistent("1Gi")))
-              .kafka(
-                  kafka -> {
-                    kafka
-                        .brokers(brokers)
-                        .storage(persistent("1Gi"))
-                        .setting("log.retention.hours", String.valueOf(100 + dynamicSetting))
-                        .setting("queued.max.requests", String.valueOf(500 + staticSetting));
-                    IntStream.range(0, topics).forEach(topic -> kafka.topic("t" + topic));
-                    kafka.topic(
-                        "orders",
-                        topic ->
-                            topic
-                                .partitions(partitions)
-                                .replicas(1)
-                                .setting("retention.ms", retention + "000000"));
-                  })
+              .kafka(kafka -> {
+                kafka
+                    .brokers(brokers)
+                    .storage(persistent("1Gi"))
+                    .setting("log.retention.hours", String.valueOf(100 + dynamicSetting))
+                    .setting("queued.max.requests", String.valueOf(500 + staticSetting));
+                IntStream.range(0, topics).forEach(topic -> kafka.topic("t" + topic));
+                kafka.topic(
+                    "orders",
+                    topic ->
+                        topic
+                            .partitions(partitions)
+                            .replicas(1)
+                            .setting("retention.ms", retention + "000000"));
+              })
               .expose(portForward())
-              .secured(
-                  security ->
-                      IntStream.range(0, users)
-                          .forEach(
-                              number ->
-                                  security.user("user-" + number, user -> user.produce("orders"))))
+              .secured(security ->
+                  IntStream.range(0, users)
+                      .forEach(number ->
+                          security.user("user-" + number, user -> user.produce("orders"))))
               .build()
               .toBuilder()
               .label("revision", "r" + label);
@@ -168,22 +165,19 @@ class DiffClusterTest {
           .describeConfigs(resources)
           .all()
           .get()
-          .forEach(
-              (resource, config) ->
-                  config.entries().stream()
-                      .filter(
-                          entry ->
-                              entry.source()
-                                  == (resource.isDefault()
-                                      ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
-                                      : ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG))
-                      .forEach(
-                          entry ->
-                              state.add(
-                                  List.of(
-                                      resource.name(),
-                                      entry.name(),
-                                      resource.isDefault() ? "" : entry.value()))));
+          .forEach((resource, config) ->
+              config.entries().stream()
+                  .filter(entry ->
+                      entry.source()
+                          == (resource.isDefault()
+                              ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
+                              : ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG))
+                  .forEach(entry ->
+                      state.add(
+                          List.of(
+                              resource.name(),
+                              entry.name(),
+                              resource.isDefault() ? "" : entry.value()))));
       for (AclBinding acl : admin.describeAcls(AclBindingFilter.ANY).values().get()) {
         state.add(
             List.of(
@@ -263,13 +257,12 @@ class DiffClusterTest {
     return listed.changes().stream()
         .filter(change -> change.action() == Action.RESTART || !change.object().startsWith("Pod "))
         .map(Change::object)
-        .filter(
-            object ->
-                !object.equals("all brokers")
-                    && !object.startsWith("PersistentVolumeClaim ")
-                    && !object.startsWith("Topic ")
-                    && !object.startsWith("ACL of ")
-                    && !object.startsWith("User:"))
+        .filter(object ->
+            !object.equals("all brokers")
+                && !object.startsWith("PersistentVolumeClaim ")
+                && !object.startsWith("Topic ")
+                && !object.startsWith("ACL of ")
+                && !object.startsWith("User:"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -45,12 +45,11 @@ class DisturbedChangesClusterTest {
   private static final ClusterSpec SPEC =
       cluster(NAME)
           .kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi")))
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(3)
-                      .storage(persistent("1Gi"))
-                      .topic(PAYMENTS.name(), topic -> topic.setting("retention.ms", "3600000")))
+          .kafka(kafka ->
+              kafka
+                  .brokers(3)
+                  .storage(persistent("1Gi"))
+                  .topic(PAYMENTS.name(), topic -> topic.setting("retention.ms", "3600000")))
           .expose(nodePortPerBroker())
           .build();
 
@@ -82,13 +81,12 @@ class DisturbedChangesClusterTest {
         .all()
         .get();
 
-    Until.met(
-        () -> {
-          Changes changes = real.target().diff(SPEC);
-          return changes.summary().has(Risk.Kind.DELETES_DATA)
-              && changes.explain().contains("payments retention.ms -1 → 3600000")
-              && changes.explain().contains("Topic clicks: replicas 2 → 3");
-        });
+    Until.met(() -> {
+      Changes changes = real.target().diff(SPEC);
+      return changes.summary().has(Risk.Kind.DELETES_DATA)
+          && changes.explain().contains("payments retention.ms -1 → 3600000")
+          && changes.explain().contains("Topic clicks: replicas 2 → 3");
+    });
     assertThatThrownBy(() -> real.target().deployApproved(SPEC, undisturbed))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.NOT_APPROVED));
@@ -122,13 +120,12 @@ class DisturbedChangesClusterTest {
 
     KubernetesTarget interrupted =
         real.target()
-            .progress(
-                event -> {
-                  if (event.message().contains("has no address yet")) {
+            .progress(event -> {
+              if (event.message().contains("has no address yet")) {
 
-                    throw new IllegalCallerException(event.message());
-                  }
-                });
+                throw new IllegalCallerException(event.message());
+              }
+            });
     ClusterSpec pending =
         cluster(deployed)
             .expose(loadBalancerPerBroker().openToAll().annotation(PENDING, "none"))

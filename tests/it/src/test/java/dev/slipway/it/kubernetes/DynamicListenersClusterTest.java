@@ -184,12 +184,11 @@ class DynamicListenersClusterTest {
     KubernetesTarget target =
         target()
             .keepOldListenersFor(Duration.ofSeconds(1))
-            .progress(
-                event -> {
-                  if (event.message().startsWith("old listeners and ports stay open")) {
-                    advertised.add(advertisedAt(before));
-                  }
-                });
+            .progress(event -> {
+              if (event.message().startsWith("old listeners and ports stay open")) {
+                advertised.add(advertisedAt(before));
+              }
+            });
     ClusterSpec moved = spec(Map.of("partners", nodePortPerBroker().from(OTHER_PORTS)));
 
     kafka = target.deploy(moved);
@@ -325,12 +324,11 @@ class DynamicListenersClusterTest {
     CountDownLatch attemptFailed = new CountDownLatch(1);
     KubernetesTarget target =
         target()
-            .progress(
-                event -> {
-                  if (event.message().startsWith("retrying soon")) {
-                    attemptFailed.countDown();
-                  }
-                });
+            .progress(event -> {
+              if (event.message().startsWith("retrying soon")) {
+                attemptFailed.countDown();
+              }
+            });
     try (KubernetesDeployment following = target.attach(NAME).follow()) {
       assignAddress(0, LATE_ADDRESS);
       assertThat(attemptFailed.await(5, TimeUnit.MINUTES)).isTrue();
@@ -386,14 +384,13 @@ class DynamicListenersClusterTest {
   /** Waits until the other broker returns this address in its metadata. */
   private void awaitAdvertised(int broker, String address) throws Exception {
     Endpoint expected = new Endpoint(address, 9_094 + broker);
-    Until.met(
-        () -> {
-          try {
-            return expected.equals(advertised(1 - broker).get(broker));
-          } catch (IOException busy) {
-            return false;
-          }
-        });
+    Until.met(() -> {
+      try {
+        return expected.equals(advertised(1 - broker).get(broker));
+      } catch (IOException busy) {
+        return false;
+      }
+    });
   }
 
   /** Checks whether the other broker's metadata lacks this broker. */

@@ -66,10 +66,9 @@ class EmbeddedUpdatesTest extends UpdatableTargetTestBase {
             .secured(security -> security.listener("client", Authentication.SERVICE_ACCOUNT_TOKEN))
             .build();
     try (EmbeddedDeployment own = EmbeddedTarget.create().deploy(withToken(spec, "first"))) {
-      assertThatThrownBy(
-              () ->
-                  UpdatableTarget.embedded(own)
-                      .update("tokens", "tokens", now -> withToken(now, "till")))
+      assertThatThrownBy(() ->
+              UpdatableTarget.embedded(own)
+                  .update("tokens", "tokens", now -> withToken(now, "till")))
           .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
           .hasMessageContaining("issues tokens only at its start");
     }
@@ -98,8 +97,7 @@ class EmbeddedUpdatesTest extends UpdatableTargetTestBase {
         .satisfies(hasCode(FailureCode.NOT_FOUND))
         .hasMessageContaining("closed");
     assertThat(folder)
-        .isDirectoryContaining(
-            file ->
-                file.toString().endsWith(".json") && contentOf(file.toFile()).contains("added"));
+        .isDirectoryContaining(file ->
+            file.toString().endsWith(".json") && contentOf(file.toFile()).contains("added"));
   }
 }

@@ -210,11 +210,10 @@ class EnvironmentsClusterTest {
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {
       assertThat(kafka.verify(Until.LIMIT).failures())
           .singleElement()
-          .satisfies(
-              failure -> {
-                assertThat(failure.probe()).isEqualTo("reachability");
-                assertThat(failure.cause()).contains("forwarded port", "portForward()");
-              });
+          .satisfies(failure -> {
+            assertThat(failure.probe()).isEqualTo("reachability");
+            assertThat(failure.cause()).contains("forwarded port", "portForward()");
+          });
 
       assertThat(shell("laptop-zookeeper-0").run("cat /proc/1/cmdline")).contains("-Xmx256m");
       assertThat(

@@ -48,10 +48,8 @@ class ExposedPortsClusterTest {
         cluster(NAME)
             .zookeeper(z -> z.servers(3).chroot("/shop").expose(nodePortPerServer()))
             .kafka(k -> k.brokers(2).jmx(nodePortPerBroker().from(30_050), LOGIN))
-            .monitoring(
-                m ->
-                    m.prometheus(
-                        p -> p.version(PrometheusQueries.VERSION).expose(nodePortPerBroker())))
+            .monitoring(m ->
+                m.prometheus(p -> p.version(PrometheusQueries.VERSION).expose(nodePortPerBroker())))
             .inExistingNamespace(NAME)
             .build());
   }
@@ -162,10 +160,9 @@ class ExposedPortsClusterTest {
       MBeanServerConnection beans = jmx.getMBeanServerConnection();
       assertThat(beans.queryNames(new ObjectName("kafka.server:type=app-info,id=" + broker), null))
           .hasSize(1);
-      assertThatThrownBy(
-              () ->
-                  beans.setAttribute(
-                      new ObjectName("java.lang:type=Memory"), new Attribute("Verbose", true)))
+      assertThatThrownBy(() ->
+              beans.setAttribute(
+                  new ObjectName("java.lang:type=Memory"), new Attribute("Verbose", true)))
           .isInstanceOf(SecurityException.class);
     }
   }

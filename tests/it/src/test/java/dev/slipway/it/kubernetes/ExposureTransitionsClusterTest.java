@@ -184,11 +184,10 @@ class ExposureTransitionsClusterTest {
     AtomicBoolean late = new AtomicBoolean();
     KubernetesTarget target =
         real.target()
-            .progress(
-                event -> {
-                  late.compareAndSet(false, event.message().endsWith(WITHOUT_ADDRESS));
-                  updateLoadBalancers(name, event.message());
-                });
+            .progress(event -> {
+              late.compareAndSet(false, event.message().endsWith(WITHOUT_ADDRESS));
+              updateLoadBalancers(name, event.message());
+            });
     Set<String> before = pods(name);
     List<String> addresses;
     try (KubernetesDeployment kafka = target.deploy(spec)) {
@@ -211,15 +210,13 @@ class ExposureTransitionsClusterTest {
       addresses = List.of(kafka.bootstrapServers("external").split(",", -1));
       if (next == Exposure.LOAD_BALANCER && kafka.plan().listenersChangeLive()) {
         changeByHand(kafka);
-        Until.met(
-            () ->
-                target.diff(spec).steps().stream()
-                    .map(Step::title)
-                    .toList()
-                    .equals(
-                        List.of(
-                            "change settings of topics",
-                            "change advertised addresses of brokers")));
+        Until.met(() ->
+            target.diff(spec).steps().stream()
+                .map(Step::title)
+                .toList()
+                .equals(
+                    List.of(
+                        "change settings of topics", "change advertised addresses of brokers")));
       }
     }
     // Controllers of cloud load balancers set this finalizer until the load balancer is removed.
@@ -302,13 +299,12 @@ class ExposureTransitionsClusterTest {
 
   private void setFinalizers(Service service, List<String> finalizers) {
     resource(service)
-        .edit(
-            there ->
-                new ServiceBuilder(there)
-                    .editMetadata()
-                    .withFinalizers(finalizers)
-                    .endMetadata()
-                    .build());
+        .edit(there ->
+            new ServiceBuilder(there)
+                .editMetadata()
+                .withFinalizers(finalizers)
+                .endMetadata()
+                .build());
   }
 
   private void assignNextAddress(Service service) {
@@ -318,23 +314,21 @@ class ExposureTransitionsClusterTest {
 
   private void assign(Service service, List<LoadBalancerIngress> addresses) {
     resource(service)
-        .edit(
-            there ->
-                new ServiceBuilder(there)
-                    .editMetadata()
-                    .addToAnnotations(PENDING, "none")
-                    .endMetadata()
-                    .build());
+        .edit(there ->
+            new ServiceBuilder(there)
+                .editMetadata()
+                .addToAnnotations(PENDING, "none")
+                .endMetadata()
+                .build());
     resource(service)
-        .editStatus(
-            there ->
-                new ServiceBuilder(there)
-                    .editStatus()
-                    .withNewLoadBalancer()
-                    .withIngress(addresses)
-                    .endLoadBalancer()
-                    .endStatus()
-                    .build());
+        .editStatus(there ->
+            new ServiceBuilder(there)
+                .editStatus()
+                .withNewLoadBalancer()
+                .withIngress(addresses)
+                .endLoadBalancer()
+                .endStatus()
+                .build());
   }
 
   private ServiceResource<Service> resource(Service service) {

@@ -154,17 +154,16 @@ class FaultsClusterTest {
                 .build())
         .create();
     // A quota applies once it has a status.
-    Until.met(
-        () -> {
-          var status =
-              real.client()
-                  .resourceQuotas()
-                  .inNamespace("fault-quota")
-                  .withName("no-pod")
-                  .require()
-                  .getStatus();
-          return status != null && status.getUsed().containsKey("pods");
-        });
+    Until.met(() -> {
+      var status =
+          real.client()
+              .resourceQuotas()
+              .inNamespace("fault-quota")
+              .withName("no-pod")
+              .require()
+              .getStatus();
+      return status != null && status.getUsed().containsKey("pods");
+    });
     ClusterSpec spec =
         ephemeralByDefault(
             cluster("fault-quota").kraft().kafka(1).inExistingNamespace("fault-quota").build());
@@ -215,14 +214,13 @@ class FaultsClusterTest {
     real.client()
         .namespaces()
         .withName("fault-level")
-        .edit(
-            namespace -> {
-              namespace
-                  .getMetadata()
-                  .getLabels()
-                  .put("pod-security.kubernetes.io/enforce", "restricted");
-              return namespace;
-            });
+        .edit(namespace -> {
+          namespace
+              .getMetadata()
+              .getLabels()
+              .put("pod-security.kubernetes.io/enforce", "restricted");
+          return namespace;
+        });
     ClusterSpec spec =
         ephemeralByDefault(
             cluster("fault-level").kraft().kafka(1).inExistingNamespace("fault-level").build());
@@ -272,11 +270,10 @@ class FaultsClusterTest {
         ephemeralByDefault(
             cluster("fault-place")
                 .zookeeper(1)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(1)
-                            .placement(placement -> placement.nodeSelector("no-such", "label")))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(1)
+                        .placement(placement -> placement.nodeSelector("no-such", "label")))
                 .build());
 
     real.registerNamespace(spec.name());

@@ -113,10 +113,8 @@ class ForeignClusterTest {
             .endSpec()
             .build();
     // The ServiceAccount of a new namespace is created a moment later.
-    Until.met(
-        () ->
-            real.client().serviceAccounts().inNamespace("foreign").withName("default").get()
-                != null);
+    Until.met(() ->
+        real.client().serviceAccounts().inNamespace("foreign").withName("default").get() != null);
     real.client().resource(pod).create();
     host = real.client().resource(pod).waitUntilReady(15, TimeUnit.MINUTES).getStatus().getPodIP();
     try (Admin admin = Admin.create(settings("admin", USERS))) {
@@ -188,10 +186,9 @@ class ForeignClusterTest {
               admin,
               Stream.of("pay-in", "pay-accounts").flatMap(topic -> PartitionLeaders.of(topic, 2)))
           .get();
-      Until.met(
-          () ->
-              as("audit", USERS).read().omissions().stream()
-                  .noneMatch(line -> line.contains("can't be read")));
+      Until.met(() ->
+          as("audit", USERS).read().omissions().stream()
+              .noneMatch(line -> line.contains("can't be read")));
     }
   }
 

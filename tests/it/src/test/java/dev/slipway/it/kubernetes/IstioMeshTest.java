@@ -82,11 +82,10 @@ class IstioMeshTest {
     return ephemeralByDefault(
         cluster(NAME)
             .zookeeper(3)
-            .kafka(
-                brokers -> {
-                  brokers.brokers(2).topic(TOPIC).topic(TRAFFIC);
-                  settings.forEach(brokers::setting);
-                })
+            .kafka(brokers -> {
+              brokers.brokers(2).topic(TOPIC).topic(TRAFFIC);
+              settings.forEach(brokers::setting);
+            })
             .mesh(mesh)
             .expose(nodePortPerBroker())
             .allow(clients)
@@ -102,13 +101,12 @@ class IstioMeshTest {
     real.client()
         .namespaces()
         .withName(APPS)
-        .edit(
-            there ->
-                new NamespaceBuilder(there)
-                    .editMetadata()
-                    .addToLabels("istio-injection", "enabled")
-                    .endMetadata()
-                    .build());
+        .edit(there ->
+            new NamespaceBuilder(there)
+                .editMetadata()
+                .addToLabels("istio-injection", "enabled")
+                .endMetadata()
+                .build());
     allowed = ClientPod.start(real.client(), ALLOWED);
     unauthorized = ClientPod.start(real.client(), UNAUTHORIZED);
     outsideMesh = ClientPod.start(real.client(), OUTSIDE_MESH);
@@ -147,19 +145,16 @@ class IstioMeshTest {
             .toList();
     List<Flow> flows =
         callers.stream()
-            .flatMap(
-                from ->
-                    nodes().stream()
-                        .filter(
-                            to -> !to.getMetadata().getUid().equals(from.getMetadata().getUid()))
-                        .flatMap(
-                            to ->
-                                graph.stream()
-                                    .filter(edge -> PacketFilter.matches(edge.to(), to))
-                                    .map(TrafficEdge::port)
-                                    .distinct()
-                                    .filter(port -> port != followersPort() || isLeader(to))
-                                    .map(port -> new Flow(from, to, port))))
+            .flatMap(from ->
+                nodes().stream()
+                    .filter(to -> !to.getMetadata().getUid().equals(from.getMetadata().getUid()))
+                    .flatMap(to ->
+                        graph.stream()
+                            .filter(edge -> PacketFilter.matches(edge.to(), to))
+                            .map(TrafficEdge::port)
+                            .distinct()
+                            .filter(port -> port != followersPort() || isLeader(to))
+                            .map(port -> new Flow(from, to, port))))
             .toList();
 
     Set<String> allowedFlows =
@@ -239,9 +234,8 @@ class IstioMeshTest {
     deploy(spec(istio(), Map.of("log.retention.hours", "24"), ALLOWED));
 
     assertThat(podStates())
-        .allSatisfy(
-            (node, state) ->
-                assertThat(state.equals(before.get(node))).isEqualTo(node.contains("-zookeeper-")));
+        .allSatisfy((node, state) ->
+            assertThat(state.equals(before.get(node))).isEqualTo(node.contains("-zookeeper-")));
     assertNoRecordLost();
   }
 
@@ -324,11 +318,10 @@ class IstioMeshTest {
 
     assertThat(nodes()).hasSize(5).noneMatch(IstioMeshTest::hasNativeSidecar);
     assertThat(nodes())
-        .allSatisfy(
-            pod ->
-                assertThat(pod.getSpec().getContainers())
-                    .extracting(Container::getName)
-                    .contains("istio-proxy"));
+        .allSatisfy(pod ->
+            assertThat(pod.getSpec().getContainers())
+                .extracting(Container::getName)
+                .contains("istio-proxy"));
   }
 
   private void assertNoProbePodLeft() {
@@ -404,13 +397,12 @@ class IstioMeshTest {
         .collect(Collectors.groupingBy(flow -> flow.from().getMetadata().getName()))
         .values()
         .stream()
-        .flatMap(
-            own -> {
-              String script =
-                  own.stream().map(IstioMeshTest::connectCommand).collect(Collectors.joining());
-              String open = shell(own.get(0).from()).run(script + "wait");
-              return own.stream().filter(flow -> open.contains("[" + flow.target() + "]"));
-            })
+        .flatMap(own -> {
+          String script =
+              own.stream().map(IstioMeshTest::connectCommand).collect(Collectors.joining());
+          String open = shell(own.get(0).from()).run(script + "wait");
+          return own.stream().filter(flow -> open.contains("[" + flow.target() + "]"));
+        })
         .map(Flow::toString)
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -473,10 +465,9 @@ class IstioMeshTest {
 
   private static boolean hasNativeSidecar(Pod pod) {
     return pod.getSpec().getInitContainers().stream()
-        .anyMatch(
-            container ->
-                container.getName().equals("istio-proxy")
-                    && Objects.equals(container.getRestartPolicy(), "Always"));
+        .anyMatch(container ->
+            container.getName().equals("istio-proxy")
+                && Objects.equals(container.getRestartPolicy(), "Always"));
   }
 
   private static boolean hasProxy(Pod pod) {

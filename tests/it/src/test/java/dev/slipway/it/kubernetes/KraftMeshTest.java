@@ -34,13 +34,10 @@ class KraftMeshTest {
             .kafka(1)
             .mesh(istio())
             .expose(nodePortPerBroker())
-            .monitoring(
-                m ->
-                    m.consumerLag()
-                        .prometheus(
-                            p ->
-                                p.version(PrometheusQueries.VERSION)
-                                    .interval(Duration.ofSeconds(5))))
+            .monitoring(m ->
+                m.consumerLag()
+                    .prometheus(
+                        p -> p.version(PrometheusQueries.VERSION).interval(Duration.ofSeconds(5))))
             .build();
 
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {

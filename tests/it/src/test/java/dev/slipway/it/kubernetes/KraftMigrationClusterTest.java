@@ -44,12 +44,11 @@ class KraftMigrationClusterTest {
   private ClusterSpec withZooKeeper(String name, int servers, int brokers) {
     return cluster(real.registerNamespace(name))
         .zookeeper(zookeeper -> zookeeper.servers(servers).storage(persistent("1Gi")))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(brokers)
-                    .setting("offsets.topic.num.partitions", "3")
-                    .storage(persistent("1Gi")))
+        .kafka(kafka ->
+            kafka
+                .brokers(brokers)
+                .setting("offsets.topic.num.partitions", "3")
+                .storage(persistent("1Gi")))
         .expose(nodePortPerBroker())
         .build();
   }
@@ -61,12 +60,11 @@ class KraftMigrationClusterTest {
     List<String> restarts = new CopyOnWriteArrayList<>();
     KubernetesTarget target =
         real.target()
-            .progress(
-                event -> {
-                  if (event.phase().equals("restart") && event.message().endsWith(" is stopping")) {
-                    restarts.add(event.message());
-                  }
-                });
+            .progress(event -> {
+              if (event.phase().equals("restart") && event.message().endsWith(" is stopping")) {
+                restarts.add(event.message());
+              }
+            });
     try (KubernetesDeployment kafka = target.deploy(zookeeper);
         Ledger ledger = Ledger.open(kafka)) {
       fill(kafka, "before");
@@ -241,17 +239,15 @@ class KraftMigrationClusterTest {
     AtomicInteger left = new AtomicInteger(count);
     KubernetesTarget target =
         real.target()
-            .progress(
-                event -> {
-                  if (begun.get()
-                      && event.phase().equals(kind)
-                      && !event.message().contains(" waits: ")
-                      && left.decrementAndGet() == 0) {
-                    throw new IllegalCallerException("interrupted");
-                  }
-                  begun.compareAndSet(
-                      false, event.message().contains("phase " + phase + " begins"));
-                });
+            .progress(event -> {
+              if (begun.get()
+                  && event.phase().equals(kind)
+                  && !event.message().contains(" waits: ")
+                  && left.decrementAndGet() == 0) {
+                throw new IllegalCallerException("interrupted");
+              }
+              begun.compareAndSet(false, event.message().contains("phase " + phase + " begins"));
+            });
     assertThatThrownBy(() -> target.deploy(spec)).isInstanceOf(IllegalCallerException.class);
   }
 }

@@ -17,12 +17,11 @@ class KraftNodeFailureClusterTest extends NodeFailureTestBase {
         ephemeralByDefault(
             cluster("bad-day")
                 .kraft()
-                .kafka(
-                    brokers ->
-                        brokers
-                            .brokers(3)
-                            .version("4.3.1")
-                            .topic(TOPIC, topic -> topic.partitions(PARTITIONS)))
+                .kafka(brokers ->
+                    brokers
+                        .brokers(3)
+                        .version("4.3.1")
+                        .topic(TOPIC, topic -> topic.partitions(PARTITIONS)))
                 .expose(nodePortPerBroker())
                 .build()));
   }

@@ -326,13 +326,12 @@ class KubernetesNodeAddressClusterTest {
       real.client()
           .namespaces()
           .withName(namespace)
-          .edit(
-              there ->
-                  new NamespaceBuilder(there)
-                      .editMetadata()
-                      .addToLabels("pod-security.kubernetes.io/enforce", level)
-                      .endMetadata()
-                      .build());
+          .edit(there ->
+              new NamespaceBuilder(there)
+                  .editMetadata()
+                  .addToLabels("pod-security.kubernetes.io/enforce", level)
+                  .endMetadata()
+                  .build());
       ClusterSpec spec =
           ephemeralByDefault(
               cluster("no-ports")
@@ -413,10 +412,9 @@ class KubernetesNodeAddressClusterTest {
                 pod != null
                     && pod.getMetadata().getDeletionTimestamp() == null
                     && pod.getStatus().getConditions().stream()
-                        .anyMatch(
-                            condition ->
-                                condition.getType().equals("Ready")
-                                    && condition.getStatus().equals("True")),
+                        .anyMatch(condition ->
+                            condition.getType().equals("Ready")
+                                && condition.getStatus().equals("True")),
             5,
             TimeUnit.MINUTES);
   }

@@ -53,13 +53,12 @@ class KubernetesTargetClusterTest {
     real.registerNamespace(name);
     return ephemeralByDefault(
         mode.begin(name, 3)
-            .kafka(
-                kafka -> {
-                  kafka.brokers(3).topic(TOPIC, topic -> topic.partitions(PARTITIONS));
-                  for (int i = 0; i < settings.length; i += 2) {
-                    kafka.setting(settings[i], settings[i + 1]);
-                  }
-                })
+            .kafka(kafka -> {
+              kafka.brokers(3).topic(TOPIC, topic -> topic.partitions(PARTITIONS));
+              for (int i = 0; i < settings.length; i += 2) {
+                kafka.setting(settings[i], settings[i + 1]);
+              }
+            })
             .expose(nodePortPerBroker())
             .build());
   }
@@ -204,13 +203,12 @@ class KubernetesTargetClusterTest {
   private static ClusterSpec combinedBroker(String version, Map<String, String> settings) {
     return cluster("held")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version(version)
-                    .storage(persistent("1Gi"))
-                    .topic(TOPIC, topic -> topic.settings(settings)))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version(version)
+                .storage(persistent("1Gi"))
+                .topic(TOPIC, topic -> topic.settings(settings)))
         .expose(nodePortPerBroker())
         .build();
   }

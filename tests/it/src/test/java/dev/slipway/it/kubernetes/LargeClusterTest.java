@@ -69,36 +69,32 @@ class LargeClusterTest {
       return ephemeralByDefault(
           cluster(NAME)
               .kraft(1)
-              .kafka(
-                  kafka -> {
-                    kafka
-                        .brokers(3)
-                        .zonesAsRacks()
-                        .placement(placement -> placement.spread(SpreadSpec.overZones(3)));
-                    IntStream.range(0, 2_000)
-                        .forEach(
-                            number ->
-                                kafka.topic(
-                                    topic(number),
-                                    topic ->
-                                        topic
-                                            .partitions(2)
-                                            .setting("retention.ms", "86400000")
-                                            .setting("cleanup.policy", "delete")
-                                            .setting("max.message.bytes", "2000000")));
-                  })
-              .secured(
-                  security -> {
-                    security.listener("client", Authentication.SCRAM_SHA_512);
-                    IntStream.range(0, 500)
-                        .forEach(
-                            number ->
-                                security.user(
-                                    "service-" + number,
-                                    user ->
-                                        IntStream.range(0, 10)
-                                            .forEach(i -> user.produce(topic(3 * number + i)))));
-                  })
+              .kafka(kafka -> {
+                kafka
+                    .brokers(3)
+                    .zonesAsRacks()
+                    .placement(placement -> placement.spread(SpreadSpec.overZones(3)));
+                IntStream.range(0, 2_000)
+                    .forEach(number ->
+                        kafka.topic(
+                            topic(number),
+                            topic ->
+                                topic
+                                    .partitions(2)
+                                    .setting("retention.ms", "86400000")
+                                    .setting("cleanup.policy", "delete")
+                                    .setting("max.message.bytes", "2000000")));
+              })
+              .secured(security -> {
+                security.listener("client", Authentication.SCRAM_SHA_512);
+                IntStream.range(0, 500)
+                    .forEach(number ->
+                        security.user(
+                            "service-" + number,
+                            user ->
+                                IntStream.range(0, 10)
+                                    .forEach(i -> user.produce(topic(3 * number + i)))));
+              })
               .build());
     }
 

@@ -131,13 +131,12 @@ class LastReplicaClusterTest {
         };
     ClusterSpec spec =
         quorum
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(3)
-                        .version(version)
-                        .storage(persistent("1Gi"))
-                        .resources(resources -> resources.heap("320Mi")))
+            .kafka(kafka ->
+                kafka
+                    .brokers(3)
+                    .version(version)
+                    .storage(persistent("1Gi"))
+                    .resources(resources -> resources.heap("320Mi")))
             .build();
     return kind.equals("secured") ? cluster(spec).secured().build() : spec;
   }

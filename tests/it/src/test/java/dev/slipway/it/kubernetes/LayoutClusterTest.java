@@ -41,16 +41,15 @@ class LayoutClusterTest {
         cluster(real.registerNamespace("layout"))
             .zookeeper(
                 servers -> servers.servers(1).storage(persistent("1Gi")).layout(Layouts::ofServers))
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(2)
-                        .storage(persistent("1Gi"))
-                        .layout(Layouts::ofBrokers)
-                        .setting("default.replication.factor", "1")
-                        .setting("offsets.topic.replication.factor", "1")
-                        .setting("offsets.topic.num.partitions", "2")
-                        .setting("transaction.state.log.replication.factor", "1"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(2)
+                    .storage(persistent("1Gi"))
+                    .layout(Layouts::ofBrokers)
+                    .setting("default.replication.factor", "1")
+                    .setting("offsets.topic.replication.factor", "1")
+                    .setting("offsets.topic.num.partitions", "2")
+                    .setting("transaction.state.log.replication.factor", "1"))
             .expose(nodePortPerBroker())
             .build();
     ClusterSpec one = cluster(two).kafka(kafka -> kafka.brokers(1)).build();
@@ -69,24 +68,22 @@ class LayoutClusterTest {
       real.target().deleteEmptiedVolumes().deploy(one).close();
       ledger.awaitMore(10);
       ledger.check();
-      Until.met(
-          () ->
-              real.client()
-                      .persistentVolumeClaims()
-                      .inNamespace("layout")
-                      .withName("data-store-1")
-                      .get()
-                  == null);
+      Until.met(() ->
+          real.client()
+                  .persistentVolumeClaims()
+                  .inNamespace("layout")
+                  .withName("data-store-1")
+                  .get()
+              == null);
       assertThat(kafka.backup().to(folder).records()).isGreaterThanOrEqualTo(ledger.size());
 
       ClusterSpec kraft =
           cluster(one)
-              .kraft(
-                  controllers ->
-                      controllers
-                          .controllers(1)
-                          .storage(persistent("1Gi"))
-                          .layout(Layouts::ofControllers))
+              .kraft(controllers ->
+                  controllers
+                      .controllers(1)
+                      .storage(persistent("1Gi"))
+                      .layout(Layouts::ofControllers))
               .build();
       if (TestGroup.REPEAT.isSelected()) {
         assertThat(real.target().rehearse(kraft).failures()).isEmpty();
@@ -142,11 +139,10 @@ class LayoutClusterTest {
       kafka.delete();
     }
 
-    assertThatThrownBy(
-            () ->
-                cluster(spec)
-                    .kafka(kafka -> kafka.layout(layout -> layout.dataFolder("logs")))
-                    .deployTo(real.target()))
+    assertThatThrownBy(() ->
+            cluster(spec)
+                .kafka(kafka -> kafka.layout(layout -> layout.dataFolder("logs")))
+                .deployTo(real.target()))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.DATA_AT_RISK))
         .hasMessageContainingAll("data-store-0", "layout");

@@ -82,17 +82,16 @@ class LoadBalancerClusterTest {
         .services()
         .inNamespace(NAME)
         .withName(serviceName(broker))
-        .editStatus(
-            there ->
-                new ServiceBuilder(there)
-                    .editOrNewStatus()
-                    .withNewLoadBalancer()
-                    .addNewIngress()
-                    .withIp(address)
-                    .endIngress()
-                    .endLoadBalancer()
-                    .endStatus()
-                    .build());
+        .editStatus(there ->
+            new ServiceBuilder(there)
+                .editOrNewStatus()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(address)
+                .endIngress()
+                .endLoadBalancer()
+                .endStatus()
+                .build());
   }
 
   private static String serviceName(int broker) {
@@ -252,14 +251,13 @@ class LoadBalancerClusterTest {
         .services()
         .inNamespace(NAME)
         .withName(serviceName(1))
-        .editStatus(
-            there ->
-                new ServiceBuilder(there)
-                    .editStatus()
-                    .withNewLoadBalancer()
-                    .endLoadBalancer()
-                    .endStatus()
-                    .build());
+        .editStatus(there ->
+            new ServiceBuilder(there)
+                .editStatus()
+                .withNewLoadBalancer()
+                .endLoadBalancer()
+                .endStatus()
+                .build());
 
     TimedOut.assertError(
         target(),
@@ -280,9 +278,8 @@ class LoadBalancerClusterTest {
     return pod != null
         && pod.getMetadata().getDeletionTimestamp() == null
         && pod.getStatus().getConditions().stream()
-            .anyMatch(
-                condition ->
-                    condition.getType().equals("Ready") && condition.getStatus().equals("True"));
+            .anyMatch(condition ->
+                condition.getType().equals("Ready") && condition.getStatus().equals("True"));
   }
 
   private List<Integer> restarts() {

@@ -29,14 +29,13 @@ class LostPasswordsSecurityClusterTest {
             .kraft()
             .kafka(kafka -> kafka.brokers(1).version("4.3.1").storage("1Gi").topic("payments"))
             .expose(nodePortPerBroker())
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.SCRAM_SHA_512)
-                        .listener("external", Authentication.SCRAM_SHA_512)
-                        .user("checkout", user -> user.produce("payments"))
-                        .user("billing", user -> user.consume("payments"))
-                        .user("refunder", user -> user.produce("payments")))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.SCRAM_SHA_512)
+                    .listener("external", Authentication.SCRAM_SHA_512)
+                    .user("checkout", user -> user.produce("payments"))
+                    .user("billing", user -> user.consume("payments"))
+                    .user("refunder", user -> user.produce("payments")))
             .build();
     List<String> progress = new CopyOnWriteArrayList<>();
     KubernetesTarget target = real.target().progress(event -> progress.add(event.message()));

@@ -243,18 +243,16 @@ enum ManifestCase {
           .zookeeper(zookeeper -> zookeeper.servers(3))
           .kafka(kafka -> kafka.brokers(3).storage(StorageSpec.persistent("100Gi")))
           .namespaces(NamespacesSpec.of("zookeeper", "kafka"))
-          .monitoring(
-              m ->
-                  m.agent("/opt/jmx/agent.jar")
-                      .consumerLag(lag -> lag.groups("shop-.*").topics("orders"))
-                      .dashboards()
-                      .operator()
-                      .prometheus(
-                          p ->
-                              p.storage("20Gi")
-                                  .retention(Duration.ofDays(30))
-                                  .alertmanager("alerts.monitoring:9093")
-                                  .resources(r -> r.memory("512Mi").cpu("200m"))))
+          .monitoring(m ->
+              m.agent("/opt/jmx/agent.jar")
+                  .consumerLag(lag -> lag.groups("shop-.*").topics("orders"))
+                  .dashboards()
+                  .operator()
+                  .prometheus(p ->
+                      p.storage("20Gi")
+                          .retention(Duration.ofDays(30))
+                          .alertmanager("alerts.monitoring:9093")
+                          .resources(r -> r.memory("512Mi").cpu("200m"))))
           .build();
     }
 
@@ -269,10 +267,8 @@ enum ManifestCase {
     ClusterSpec spec() {
       return ClusterSpec.builder()
           .zookeeper(z -> z.servers(3).expose(loadBalancerPerBroker().sourceRange("192.0.2.0/24")))
-          .kafka(
-              k ->
-                  k.brokers(2)
-                      .jmx(nodePortPerBroker().from(31_550).hosts("a.example.com", "b"), "jmx"))
+          .kafka(k ->
+              k.brokers(2).jmx(nodePortPerBroker().from(31_550).hosts("a.example.com", "b"), "jmx"))
           .monitoring(m -> m.nodes(false).prometheus(p -> p.expose(clusterIpPerBroker())))
           .build();
     }
@@ -287,11 +283,10 @@ enum ManifestCase {
           .namespaces(NamespacesSpec.of("zookeeper", "kafka"))
           .listener(ListenerSpec.of(nodePortPerBroker().from(31_000)))
           .monitoring(m -> m.agent("/opt/jmx/agent.jar").consumerLag())
-          .networkPolicies(
-              p ->
-                  p.client(c -> c.namespace("shop").podLabel("app", "till"))
-                      .client(c -> c.podLabel("kafka", "client"))
-                      .scraper(s -> s.namespaceLabel("team", "monitoring")))
+          .networkPolicies(p ->
+              p.client(c -> c.namespace("shop").podLabel("app", "till"))
+                  .client(c -> c.podLabel("kafka", "client"))
+                  .scraper(s -> s.namespaceLabel("team", "monitoring")))
           .build();
     }
   },
@@ -372,36 +367,32 @@ enum ManifestCase {
   private static ClusterSpec everything() {
     return ClusterSpec.builder()
         .name("orders")
-        .zookeeper(
-            zookeeper ->
-                zookeeper
-                    .servers(5)
-                    .image("registry.example.com/zookeeper:3.9.4")
-                    .storage(StorageSpec.persistent("10Gi", "fast"))
-                    .resources(r -> r.heap("512Mi").memory("1Gi").cpu("500m"))
-                    .placement(p -> p.antiAffinity(AntiAffinity.NONE))
-                    .pod(p -> p.imagePullSecret("registry")))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(4)
-                    .version("3.8.1")
-                    .storage(StorageSpec.persistent("100Gi"))
-                    .resources(r -> r.memory("4Gi").cpu("2"))
-                    .placement(
-                        p ->
-                            p.nodeSelector("disk", "ssd")
-                                .antiAffinity(AntiAffinity.REQUIRED)
-                                .spread(SpreadSpec.overZones(3))
-                                .toleration(Toleration.of("dedicated", "kafka"))
-                                .toleration(Toleration.of("spot")))
-                    .pod(
-                        p ->
-                            p.label("team", "data")
-                                .annotation("example.com/backup", "no")
-                                .environment("TZ", "UTC")
-                                .environment("KAFKA_OPTS", "-Dmine=1"))
-                    .setting("num.io.threads", "16"))
+        .zookeeper(zookeeper ->
+            zookeeper
+                .servers(5)
+                .image("registry.example.com/zookeeper:3.9.4")
+                .storage(StorageSpec.persistent("10Gi", "fast"))
+                .resources(r -> r.heap("512Mi").memory("1Gi").cpu("500m"))
+                .placement(p -> p.antiAffinity(AntiAffinity.NONE))
+                .pod(p -> p.imagePullSecret("registry")))
+        .kafka(kafka ->
+            kafka
+                .brokers(4)
+                .version("3.8.1")
+                .storage(StorageSpec.persistent("100Gi"))
+                .resources(r -> r.memory("4Gi").cpu("2"))
+                .placement(p ->
+                    p.nodeSelector("disk", "ssd")
+                        .antiAffinity(AntiAffinity.REQUIRED)
+                        .spread(SpreadSpec.overZones(3))
+                        .toleration(Toleration.of("dedicated", "kafka"))
+                        .toleration(Toleration.of("spot")))
+                .pod(p ->
+                    p.label("team", "data")
+                        .annotation("example.com/backup", "no")
+                        .environment("TZ", "UTC")
+                        .environment("KAFKA_OPTS", "-Dmine=1"))
+                .setting("num.io.threads", "16"))
         .label("example.com/owner", "data")
         .annotation("example.com/cost", "42")
         .build();

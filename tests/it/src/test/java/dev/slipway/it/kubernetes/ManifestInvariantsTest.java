@@ -92,11 +92,10 @@ class ManifestInvariantsTest {
           .containsExactlyElementsOf(workload.ports().stream().map(PortPlan::number).toList());
       assertThat(headless.getSpec().getPorts())
           .isNotEmpty()
-          .allSatisfy(
-              port -> {
-                assertThat(port.getAppProtocol()).isEqualTo("tcp");
-                assertThat(port.getTargetPort().getIntVal()).isEqualTo(port.getPort());
-              });
+          .allSatisfy(port -> {
+            assertThat(port.getAppProtocol()).isEqualTo("tcp");
+            assertThat(port.getTargetPort().getIntVal()).isEqualTo(port.getPort());
+          });
     }
   }
 
@@ -109,18 +108,16 @@ class ManifestInvariantsTest {
 
     assertThat(manifests.objects(StatefulSet.class))
         .isNotEmpty()
-        .allSatisfy(
-            set ->
-                assertThat(countSelected(set.getSpec().getSelector().getMatchLabels(), pods))
-                    .isEqualTo(1));
+        .allSatisfy(set ->
+            assertThat(countSelected(set.getSpec().getSelector().getMatchLabels(), pods))
+                .isEqualTo(1));
     assertThat(
             manifests
                 .objects(Service.class)
                 .filter(service -> !selectsOnePod(service) && !isExternalName(service)))
         .isNotEmpty()
-        .allSatisfy(
-            service ->
-                assertThat(countSelected(service.getSpec().getSelector(), pods)).isEqualTo(1));
+        .allSatisfy(service ->
+            assertThat(countSelected(service.getSpec().getSelector(), pods)).isEqualTo(1));
   }
 
   private static boolean isExternalName(HasMetadata object) {
@@ -155,9 +152,8 @@ class ManifestInvariantsTest {
             manifests
                 .objects(Service.class)
                 .filter(ManifestInvariantsTest::selectsOnePod)
-                .map(
-                    service ->
-                        service.getSpec().getSelector().get("statefulset.kubernetes.io/pod-name")))
+                .map(service ->
+                    service.getSpec().getSelector().get("statefulset.kubernetes.io/pod-name")))
         .containsExactlyInAnyOrderElementsOf(Stream.concat(byListeners, byExposedPorts).toList());
   }
 
@@ -188,12 +184,11 @@ class ManifestInvariantsTest {
                 .filter(given -> given.needs().clientNamespace().isPresent())
                 .mapToInt(given -> given.shares().size() + given.needs().bootstraps().size())
                 .sum())
-        .allSatisfy(
-            alias -> {
-              assertThat(alias.getSpec().getExternalName()).isIn(names);
-              assertThat(alias.getSpec().getPorts()).isEmpty();
-              assertThat(alias.getSpec().getSelector()).isNullOrEmpty();
-            });
+        .allSatisfy(alias -> {
+          assertThat(alias.getSpec().getExternalName()).isIn(names);
+          assertThat(alias.getSpec().getPorts()).isEmpty();
+          assertThat(alias.getSpec().getSelector()).isNullOrEmpty();
+        });
   }
 
   @Test
@@ -214,26 +209,24 @@ class ManifestInvariantsTest {
   void keepsImmutableFieldsConstant(ManifestCase manifestCase) {
     assertThat(manifestCase.manifests().objects(StatefulSet.class))
         .isNotEmpty()
-        .allSatisfy(
-            set -> {
-              assertThat(set.getSpec().getSelector().getMatchLabels())
-                  .containsOnlyKeys(Labels.CLUSTER, Labels.COMPONENT);
-              for (PersistentVolumeClaim claim : set.getSpec().getVolumeClaimTemplates()) {
-                assertThat(claim.getMetadata().getLabels())
-                    .containsOnlyKeys(Labels.CLUSTER, Labels.COMPONENT);
-                Map<String, String> annotations =
-                    new HashMap<>(claim.getMetadata().getAnnotations());
-                // The layout can't change either.
-                annotations.remove(DataLayout.ANNOTATION);
-                assertThat(annotations)
-                    .isEqualTo(
-                        manifestCase
-                            .plan()
-                            .clusterId()
-                            .map(id -> Map.of(Labels.CLUSTER_ID, id, Labels.QUORUM, Labels.DYNAMIC))
-                            .orElse(Map.of()));
-              }
-            });
+        .allSatisfy(set -> {
+          assertThat(set.getSpec().getSelector().getMatchLabels())
+              .containsOnlyKeys(Labels.CLUSTER, Labels.COMPONENT);
+          for (PersistentVolumeClaim claim : set.getSpec().getVolumeClaimTemplates()) {
+            assertThat(claim.getMetadata().getLabels())
+                .containsOnlyKeys(Labels.CLUSTER, Labels.COMPONENT);
+            Map<String, String> annotations = new HashMap<>(claim.getMetadata().getAnnotations());
+            // The layout can't change either.
+            annotations.remove(DataLayout.ANNOTATION);
+            assertThat(annotations)
+                .isEqualTo(
+                    manifestCase
+                        .plan()
+                        .clusterId()
+                        .map(id -> Map.of(Labels.CLUSTER_ID, id, Labels.QUORUM, Labels.DYNAMIC))
+                        .orElse(Map.of()));
+          }
+        });
   }
 
   @ParameterizedTest
@@ -241,23 +234,22 @@ class ManifestInvariantsTest {
   void labelsEveryObject(ManifestCase manifestCase) {
     assertThat(manifestCase.manifests().objects())
         .isNotEmpty()
-        .allSatisfy(
-            object -> {
-              assertThat(object.getMetadata().getLabels())
-                  .containsKeys(
-                      Labels.NAME,
-                      Labels.INSTANCE,
-                      Labels.COMPONENT,
-                      Labels.PART_OF,
-                      Labels.MANAGED_BY,
-                      Labels.VERSION)
-                  .containsEntry(
-                      isExternalName(object) ? Labels.ALIAS_OF : Labels.CLUSTER,
-                      manifestCase.spec().name())
-                  .containsAllEntriesOf(manifestCase.spec().labels());
-              assertThat(object.getMetadata().getLabels().values())
-                  .allMatch(value -> value.length() <= LABEL_LENGTH);
-            });
+        .allSatisfy(object -> {
+          assertThat(object.getMetadata().getLabels())
+              .containsKeys(
+                  Labels.NAME,
+                  Labels.INSTANCE,
+                  Labels.COMPONENT,
+                  Labels.PART_OF,
+                  Labels.MANAGED_BY,
+                  Labels.VERSION)
+              .containsEntry(
+                  isExternalName(object) ? Labels.ALIAS_OF : Labels.CLUSTER,
+                  manifestCase.spec().name())
+              .containsAllEntriesOf(manifestCase.spec().labels());
+          assertThat(object.getMetadata().getLabels().values())
+              .allMatch(value -> value.length() <= LABEL_LENGTH);
+        });
   }
 
   @ParameterizedTest
@@ -269,11 +261,10 @@ class ManifestInvariantsTest {
         .allSatisfy(metadata -> assertThat(metadata.getName()).hasSizeLessThanOrEqualTo(63));
     assertThat(manifestCase.manifests().objects(StatefulSet.class))
         .isNotEmpty()
-        .allSatisfy(
-            set ->
-                assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getPorts())
-                    .isNotEmpty()
-                    .allSatisfy(port -> assertThat(port.getName()).hasSizeLessThanOrEqualTo(15)));
+        .allSatisfy(set ->
+            assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getPorts())
+                .isNotEmpty()
+                .allSatisfy(port -> assertThat(port.getName()).hasSizeLessThanOrEqualTo(15)));
   }
 
   @ParameterizedTest
@@ -285,15 +276,14 @@ class ManifestInvariantsTest {
     assertThat(manifestCase.manifests().objects())
         .filteredOn(object -> !object.getKind().equals("Namespace") && !isExternalName(object))
         .isNotEmpty()
-        .allSatisfy(
-            object ->
-                assertThat(object.getMetadata().getNamespace())
-                    .isEqualTo(
-                        NodeRole.ZOOKEEPER
-                                .word()
-                                .equals(object.getMetadata().getLabels().get(Labels.COMPONENT))
-                            ? zookeeper
-                            : kafka));
+        .allSatisfy(object ->
+            assertThat(object.getMetadata().getNamespace())
+                .isEqualTo(
+                    NodeRole.ZOOKEEPER
+                            .word()
+                            .equals(object.getMetadata().getLabels().get(Labels.COMPONENT))
+                        ? zookeeper
+                        : kafka));
   }
 
   @ParameterizedTest
@@ -320,10 +310,9 @@ class ManifestInvariantsTest {
     KubernetesSerialization serialization = new KubernetesSerialization();
     assertThat(manifestCase.manifests().objects())
         .isNotEmpty()
-        .allSatisfy(
-            object ->
-                assertThat(serialization.asJson(object).getBytes(StandardCharsets.UTF_8).length)
-                    .isLessThan(1 << 20));
+        .allSatisfy(object ->
+            assertThat(serialization.asJson(object).getBytes(StandardCharsets.UTF_8).length)
+                .isLessThan(1 << 20));
   }
 
   @ParameterizedTest

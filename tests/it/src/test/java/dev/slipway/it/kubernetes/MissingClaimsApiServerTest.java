@@ -36,10 +36,9 @@ class MissingClaimsApiServerTest {
             target
                 .diff(cluster(spec).kafka(kafka -> kafka.storage(StorageSpec.ephemeral())).build())
                 .changes())
-        .anyMatch(
-            change ->
-                change.action() == Changes.Action.REMOVE
-                    && change.object().equals("StatefulSet unclaimed/unclaimed-broker"))
+        .anyMatch(change ->
+            change.action() == Changes.Action.REMOVE
+                && change.object().equals("StatefulSet unclaimed/unclaimed-broker"))
         .noneMatch(change -> change.action() == Changes.Action.REFUSE);
   }
 }

@@ -88,24 +88,21 @@ class MonitoringClusterTest {
   private static ClusterSpec spec() {
     return cluster(NAME)
         .zookeeper(3)
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .storage(persistent("40Mi"))
-                    .setting("log.segment.bytes", "1048576")
-                    .topic(TOPIC, topic -> topic.partitions(3).replicas(3)))
-        .monitoring(
-            m ->
-                m.consumerLag()
-                    .dashboards()
-                    .operator()
-                    .prometheus(
-                        p ->
-                            p.version(PrometheusQueries.VERSION)
-                                .storage("1Gi")
-                                .interval(Duration.ofSeconds(1))
-                                .patience(Duration.ofSeconds(5))))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .storage(persistent("40Mi"))
+                .setting("log.segment.bytes", "1048576")
+                .topic(TOPIC, topic -> topic.partitions(3).replicas(3)))
+        .monitoring(m ->
+            m.consumerLag()
+                .dashboards()
+                .operator()
+                .prometheus(p ->
+                    p.version(PrometheusQueries.VERSION)
+                        .storage("1Gi")
+                        .interval(Duration.ofSeconds(1))
+                        .patience(Duration.ofSeconds(5))))
         .build();
   }
 
@@ -239,10 +236,9 @@ class MonitoringClusterTest {
             .build();
     ClusterSpec measured =
         cluster(plain)
-            .monitoring(
-                m ->
-                    m.consumerLag()
-                        .prometheus(p -> p.version(PrometheusQueries.VERSION).interval(second())))
+            .monitoring(m ->
+                m.consumerLag()
+                    .prometheus(p -> p.version(PrometheusQueries.VERSION).interval(second())))
             .build();
     KubernetesTarget target = target("watched");
     target.deploy(plain).close();
@@ -311,13 +307,12 @@ class MonitoringClusterTest {
     void writeSlowly() {
       slow = true;
       writer =
-          new Thread(
-              () -> {
-                while (slow) {
-                  write(3);
-                  LockSupport.parkNanos(100_000_000);
-                }
-              });
+          new Thread(() -> {
+            while (slow) {
+              write(3);
+              LockSupport.parkNanos(100_000_000);
+            }
+          });
       writer.start();
     }
 

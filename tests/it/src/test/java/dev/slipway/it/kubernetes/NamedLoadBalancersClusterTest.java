@@ -75,9 +75,8 @@ class NamedLoadBalancersClusterTest {
             assertThat(report.failures())
                 .filteredOn(failure -> failure.probe().equals("who answers"))
                 .hasSize(2)
-                .allSatisfy(
-                    failure ->
-                        assertThat(failure.cause()).contains("doesn't resolve from here yet"));
+                .allSatisfy(failure ->
+                    assertThat(failure.cause()).contains("doesn't resolve from here yet"));
           });
     }
     assertThat(real.target().diff(spec).changes()).isEmpty();
@@ -101,9 +100,8 @@ class NamedLoadBalancersClusterTest {
                     .openToAll()
                     .hostTemplate("broker-{id}.example.com")
                     .bootstrap("kafka.example.com"))
-            .secured(
-                security ->
-                    security.listener("external", listener -> listener.clusterIssuer("public")))
+            .secured(security ->
+                security.listener("external", listener -> listener.clusterIssuer("public")))
             .build();
 
     TimedOut.assertError(

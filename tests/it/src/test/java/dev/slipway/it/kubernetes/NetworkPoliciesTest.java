@@ -147,12 +147,11 @@ class NetworkPoliciesTest {
           .get(0)
           .config()
           .values()
-          .forEach(
-              (key, value) -> {
-                if (key.matches("zookeeper\\.connect|server\\.\\d+|controller\\.quorum\\..*")) {
-                  addresses.add(value);
-                }
-              });
+          .forEach((key, value) -> {
+            if (key.matches("zookeeper\\.connect|server\\.\\d+|controller\\.quorum\\..*")) {
+              addresses.add(value);
+            }
+          });
       workload
           .nodes()
           .get(0)
@@ -238,10 +237,9 @@ class NetworkPoliciesTest {
                     .kafka(1)
                     .expose("local", portForward())
                     .expose("routed", clusterIpPerBroker())
-                    .networkPolicies(
-                        p ->
-                            p.client(c -> c.namespace("shop"))
-                                .client(c -> c.listener("routed").namespace("proxies")))
+                    .networkPolicies(p ->
+                        p.client(c -> c.namespace("shop"))
+                            .client(c -> c.listener("routed").namespace("proxies")))
                     .build()));
     Peer broker = network.pod("orders-broker");
 
@@ -272,9 +270,8 @@ class NetworkPoliciesTest {
   void refusesNamesOfNamespacesBeforeKubernetes121() {
     ClusterPlan plan = ManifestCase.NETWORK_POLICIES.plan();
 
-    assertThatThrownBy(
-            () ->
-                KubernetesRenderer.render(plan, new ServerVersion(1, 20), ManifestCase.providers()))
+    assertThatThrownBy(() ->
+            KubernetesRenderer.render(plan, new ServerVersion(1, 20), ManifestCase.providers()))
         .hasMessageContainingAll(
             "networkPolicies", "Kubernetes 1.21 or later", "namespaceLabel(...)");
   }

@@ -41,19 +41,15 @@ final class NetworkPolicyEvaluator {
   List<Peer> pods() {
     return objects.stream()
         .filter(object -> object.at("/spec/template").isObject())
-        .map(
-            workload ->
-                new Peer(
-                    workload.at("/metadata/name").asText(),
-                    workload.at("/metadata/namespace").asText(),
-                    Map.of(),
-                    texts(workload.at("/spec/template/metadata/labels")),
-                    workload
-                        .at("/spec/template/spec/containers")
-                        .findValues("containerPort")
-                        .stream()
-                        .map(JsonNode::asInt)
-                        .toList()))
+        .map(workload ->
+            new Peer(
+                workload.at("/metadata/name").asText(),
+                workload.at("/metadata/namespace").asText(),
+                Map.of(),
+                texts(workload.at("/spec/template/metadata/labels")),
+                workload.at("/spec/template/spec/containers").findValues("containerPort").stream()
+                    .map(JsonNode::asInt)
+                    .toList()))
         .toList();
   }
 
@@ -76,15 +72,14 @@ final class NetworkPolicyEvaluator {
     return policies.isEmpty()
         || policies.stream()
             .flatMap(policy -> items(policy.path("ingress")))
-            .anyMatch(
-                rule ->
-                    anyOrNone(
-                            rule.path("ports"),
-                            one ->
-                                one.path("protocol").asText("TCP").equals("TCP")
-                                    && one.path("port").asInt() == port)
-                        && anyOrNone(
-                            rule.path("from"), source -> selects(source, from, to.namespace())));
+            .anyMatch(rule ->
+                anyOrNone(
+                        rule.path("ports"),
+                        one ->
+                            one.path("protocol").asText("TCP").equals("TCP")
+                                && one.path("port").asInt() == port)
+                    && anyOrNone(
+                        rule.path("from"), source -> selects(source, from, to.namespace())));
   }
 
   private static boolean selects(JsonNode source, Peer from, String namespaceOfPolicy) {

@@ -87,19 +87,18 @@ abstract class NodeFailureTestBase {
   @Order(3)
   void reportsNetworkFailureAndLosesNoRecord() throws Exception {
     String node = pod(name + "-broker-2").getSpec().getNodeName();
-    assertNoRecordLostDuring(
-        () -> {
-          try (NetworkFailure networkFailure =
-              NetworkFailure.of(real.client(), name, node, FAILURE_SECONDS)) {
-            VerificationReport report = kafka.verify();
+    assertNoRecordLostDuring(() -> {
+      try (NetworkFailure networkFailure =
+          NetworkFailure.of(real.client(), name, node, FAILURE_SECONDS)) {
+        VerificationReport report = kafka.verify();
 
-            assertThat(report.failures())
-                .as(report.toString())
-                .extracting(ProbeResult::subject)
-                .contains("EXTERNAL of broker " + advertisedAt(networkFailure.address()));
-            networkFailure.awaitEnd();
-          }
-        });
+        assertThat(report.failures())
+            .as(report.toString())
+            .extracting(ProbeResult::subject)
+            .contains("EXTERNAL of broker " + advertisedAt(networkFailure.address()));
+        networkFailure.awaitEnd();
+      }
+    });
   }
 
   /** Returns the id of the broker that advertises an address to external clients. */

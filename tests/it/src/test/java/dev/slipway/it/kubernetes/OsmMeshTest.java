@@ -65,12 +65,11 @@ class OsmMeshTest {
         ephemeralByDefault(
             cluster()
                 .zookeeper(zookeeper -> zookeeper.servers(3).chroot("/kafka-root"))
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(3)
-                            .topic("test")
-                            .pod(pod -> pod.gracePeriod(Duration.ofSeconds(40))))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(3)
+                        .topic("test")
+                        .pod(pod -> pod.gracePeriod(Duration.ofSeconds(40))))
                 .mesh(OSM.managingMeshConfig())
                 .inNamespaces("zookeeper", NAMESPACE)
                 .allow(serviceAccount("allowed", NAMESPACE))
@@ -129,11 +128,10 @@ class OsmMeshTest {
         real.target()
             .deploy(
                 cluster(sentence)
-                    .kafka(
-                        brokers ->
-                            brokers
-                                .topic(TOPIC, topic -> topic.partitions(6))
-                                .resources(size -> size.heap("400Mi")))
+                    .kafka(brokers ->
+                        brokers
+                            .topic(TOPIC, topic -> topic.partitions(6))
+                            .resources(size -> size.heap("400Mi")))
                     .build())) {
       traffic.awaitAcknowledged(10);
       assertThat(traffic.lost(6)).isEmpty();
@@ -158,12 +156,11 @@ class OsmMeshTest {
         ephemeralByDefault(
             cluster()
                 .kraft(1)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(1)
-                            .version("4.3.1")
-                            .pod(pod -> pod.gracePeriod(Duration.ofSeconds(40))))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(1)
+                        .version("4.3.1")
+                        .pod(pod -> pod.gracePeriod(Duration.ofSeconds(40))))
                 .mesh(OSM)
                 .build());
     real.target().deploy(spec).close();
@@ -178,12 +175,11 @@ class OsmMeshTest {
     ClusterSpec spec =
         cluster()
             .zookeeper(servers -> servers.servers(1).storage(persistent("1Gi")))
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(2)
-                        .storage(persistent("1Gi"))
-                        .topic(TOPIC, topic -> topic.partitions(1)))
+            .kafka(kafka ->
+                kafka
+                    .brokers(2)
+                    .storage(persistent("1Gi"))
+                    .topic(TOPIC, topic -> topic.partitions(1)))
             .mesh(OSM)
             .build();
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {
@@ -272,12 +268,11 @@ class OsmMeshTest {
   private Future<String> followLog(int ordinal) {
     LogWatch watch = broker(ordinal).inContainer("broker").watchLog();
     FutureTask<String> log =
-        new FutureTask<>(
-            () -> {
-              try (watch) {
-                return new String(watch.getOutput().readAllBytes(), StandardCharsets.UTF_8);
-              }
-            });
+        new FutureTask<>(() -> {
+          try (watch) {
+            return new String(watch.getOutput().readAllBytes(), StandardCharsets.UTF_8);
+          }
+        });
     new Thread(log, "log of broker " + ordinal).start();
     return log;
   }

@@ -51,9 +51,9 @@ final class PacketFilter implements AutoCloseable {
 
   private static String deletionScript() {
     return """
-        while iptables -D FORWARD -j CHAIN 2>/dev/null; do :; done
-        if iptables -F CHAIN 2>/dev/null; then iptables -X CHAIN; fi
-        """
+    while iptables -D FORWARD -j CHAIN 2>/dev/null; do :; done
+    if iptables -F CHAIN 2>/dev/null; then iptables -X CHAIN; fi
+    """
         .replace("CHAIN", CHAIN);
   }
 

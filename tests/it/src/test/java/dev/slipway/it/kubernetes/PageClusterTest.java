@@ -29,11 +29,8 @@ class PageClusterTest {
             .build();
     ClusterSpec changed =
         cluster(spec)
-            .kafka(
-                kafka ->
-                    kafka
-                        .pod(pod -> pod.label("team", "shop"))
-                        .setting("log.retention.ms", "86400000"))
+            .kafka(kafka ->
+                kafka.pod(pod -> pod.label("team", "shop")).setting("log.retention.ms", "86400000"))
             .build();
     CompletableFuture<Boolean> seen = new CompletableFuture<>();
     try (Browser browser = new Browser();
@@ -50,12 +47,11 @@ class PageClusterTest {
           CompletableFuture.runAsync(
               () ->
                   real.target()
-                      .progress(
-                          event -> {
-                            if (event.phase().equals("restart")) {
-                              seen.join();
-                            }
-                          })
+                      .progress(event -> {
+                        if (event.phase().equals("restart")) {
+                          seen.join();
+                        }
+                      })
                       .deploy(changed)
                       .close(),
               task -> new Thread(task).start());

@@ -46,14 +46,13 @@ class PermissionsClusterTest {
             ? cluster("limited").kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi")))
             : mode.begin("limited", 1);
     return quorum
-        .kafka(
-            kafka -> {
-              kafka.brokers(1).storage(persistent("1Gi"));
-              for (String topic : topics) {
-                // Less than half of the default, which brokers apply only after a restart.
-                kafka.topic(topic).setting("num.io.threads", "3");
-              }
-            })
+        .kafka(kafka -> {
+          kafka.brokers(1).storage(persistent("1Gi"));
+          for (String topic : topics) {
+            // Less than half of the default, which brokers apply only after a restart.
+            kafka.topic(topic).setting("num.io.threads", "3");
+          }
+        })
         .expose(nodePortPerBroker().host(nodeAddress()))
         .inExistingNamespace(namespace)
         .build();
@@ -103,13 +102,12 @@ class PermissionsClusterTest {
     real.client()
         .namespaces()
         .withName("advised")
-        .edit(
-            there ->
-                new NamespaceBuilder(there)
-                    .editMetadata()
-                    .addToLabels("pod-security.kubernetes.io/enforce", "baseline")
-                    .endMetadata()
-                    .build());
+        .edit(there ->
+            new NamespaceBuilder(there)
+                .editMetadata()
+                .addToLabels("pod-security.kubernetes.io/enforce", "baseline")
+                .endMetadata()
+                .build());
     ClusterSpec spec =
         ephemeralByDefault(
             cluster("limited").zookeeper(1).kafka(3).inExistingNamespace("advised").build());

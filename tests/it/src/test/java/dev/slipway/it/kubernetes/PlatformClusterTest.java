@@ -102,10 +102,9 @@ class PlatformClusterTest {
 
       assertNoThreadIsLeft(threads);
       // The Kubernetes client keeps some idle connections and threads.
-      Until.met(
-          () ->
-              openDescriptors() <= descriptors + 10
-                  && Thread.getAllStackTraces().size() <= threads.size() + 10);
+      Until.met(() ->
+          openDescriptors() <= descriptors + 10
+              && Thread.getAllStackTraces().size() <= threads.size() + 10);
       System.out.printf(
           "threads %d, %d; descriptors %d, %d; heap %d, %d MiB%n",
           threads.size(),
@@ -123,12 +122,9 @@ class PlatformClusterTest {
     UnaryOperator<ClusterSpec> add = spec -> spec.editTopic(topic, options -> {});
     assertThat(target.update("level", "level", add).isEmpty()).isFalse();
     assertThat(target.update("level", "level", add).isEmpty()).isTrue();
-    assertThatThrownBy(
-            () ->
-                target.update(
-                    "level",
-                    "level",
-                    spec -> spec.editTopic(topic, options -> options.partitions(2))))
+    assertThatThrownBy(() ->
+            target.update(
+                "level", "level", spec -> spec.editTopic(topic, options -> options.partitions(2))))
         .satisfies(hasCode(FailureCode.NOT_APPROVED));
     assertThat(target.status("level", "level").phase()).isEqualTo(ManagedClusterStatus.Phase.READY);
     assertThatThrownBy(() -> target.status("other", "level"))

@@ -15,19 +15,17 @@ final class PodEvents {
   static void await(
       KubernetesClient client, String namespace, String pod, String former, String text)
       throws Exception {
-    Until.met(
-        () ->
-            client
-                .v1()
-                .events()
-                .inNamespace(namespace)
-                .withField("involvedObject.name", pod)
-                .list()
-                .getItems()
-                .stream()
-                .anyMatch(
-                    event ->
-                        !former.equals(event.getInvolvedObject().getUid())
-                            && String.valueOf(event.getMessage()).contains(text)));
+    Until.met(() ->
+        client
+            .v1()
+            .events()
+            .inNamespace(namespace)
+            .withField("involvedObject.name", pod)
+            .list()
+            .getItems()
+            .stream()
+            .anyMatch(event ->
+                !former.equals(event.getInvolvedObject().getUid())
+                    && String.valueOf(event.getMessage()).contains(text)));
   }
 }

@@ -36,10 +36,9 @@ final class PolicyEnforcement {
           assertThat(ofPolicies).hasSize(probes);
           assertThat(report.failures())
               .isEqualTo(isEnforced ? List.of() : ofPolicies)
-              .allSatisfy(
-                  failure ->
-                      assertThat(failure.cause())
-                          .contains("the network doesn't enforce NetworkPolicies"));
+              .allSatisfy(failure ->
+                  assertThat(failure.cause())
+                      .contains("the network doesn't enforce NetworkPolicies"));
         });
   }
 

@@ -125,11 +125,10 @@ class PortRangeTest {
     assertThat(changes.changes())
         .filteredOn(change -> change.action() == Changes.Action.REFUSE)
         .isNotEmpty()
-        .allSatisfy(
-            change -> {
-              assertThat(change.object()).startsWith("Service c/");
-              assertThat(change.why()).contains("nodePort 3000", "within 20000-22767");
-            });
+        .allSatisfy(change -> {
+          assertThat(change.object()).startsWith("Service c/");
+          assertThat(change.why()).contains("nodePort 3000", "within 20000-22767");
+        });
     assertThat(writes).containsExactly("POST " + SERVICES);
   }
 

@@ -55,23 +55,21 @@ class ProductionClusterTest {
   private static ClusterSpec spec() {
     return cluster(NAME)
         .kraft(controllers -> controllers.controllers(1).storage(persistent("1Gi")))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .zonesAsRacks()
-                    .storage(persistent("1Gi"))
-                    .resources(resources -> resources.heap("320Mi"))
-                    .placement(placement -> placement.spread(SpreadSpec.overZones(3)))
-                    .setting("replica.fetch.max.bytes", "100")
-                    .pod(
-                        pod ->
-                            pod.jsonLogs(true)
-                                .gracePeriod(Duration.ofMinutes(10))
-                                .claimAnnotation("backup", "daily")
-                                .variable(VariableSpec.fromSecret("TOKEN", "given", "token"))
-                                .mount(MountSpec.secret("given", "/mnt/given")))
-                    .topic("orders", topic -> topic.partitions(6)))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .zonesAsRacks()
+                .storage(persistent("1Gi"))
+                .resources(resources -> resources.heap("320Mi"))
+                .placement(placement -> placement.spread(SpreadSpec.overZones(3)))
+                .setting("replica.fetch.max.bytes", "100")
+                .pod(pod ->
+                    pod.jsonLogs(true)
+                        .gracePeriod(Duration.ofMinutes(10))
+                        .claimAnnotation("backup", "daily")
+                        .variable(VariableSpec.fromSecret("TOKEN", "given", "token"))
+                        .mount(MountSpec.secret("given", "/mnt/given")))
+                .topic("orders", topic -> topic.partitions(6)))
         .inExistingNamespace(NAME)
         .expose(nodePortPerBroker())
         .secured(security -> security.user("billing", user -> user.produce("orders")))
@@ -135,11 +133,10 @@ class ProductionClusterTest {
                 .kafka(kafka -> kafka.resources(resources -> resources.memory("16Gi").heap("8Gi")))
                 .build())
         .objects(StatefulSet.class)
-        .forEach(
-            set ->
-                real.client()
-                    .resource(set.edit().editSpec().withReplicas(0).endSpec().build())
-                    .create());
+        .forEach(set ->
+            real.client()
+                .resource(set.edit().editSpec().withReplicas(0).endSpec().build())
+                .create());
 
     assertThat(real.target().manifests(large).toYaml())
         .contains("-Xmx8388608k")
@@ -198,12 +195,11 @@ class ProductionClusterTest {
         ephemeralByDefault(
             cluster(real.registerNamespace("progress"))
                 .kraft(1)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .brokers(3)
-                            .storage(persistent("1Gi"))
-                            .setting("replica.fetch.max.bytes", "100"))
+                .kafka(kafka ->
+                    kafka
+                        .brokers(3)
+                        .storage(persistent("1Gi"))
+                        .setting("replica.fetch.max.bytes", "100"))
                 .expose(nodePortPerBroker())
                 .build());
     ClusterSpec next =
@@ -213,16 +209,14 @@ class ProductionClusterTest {
         Ledger ledger = Ledger.open(kafka);
         SlowFollowers followers = new SlowFollowers(kafka)) {
       CompletableFuture<Void> restart =
-          CompletableFuture.runAsync(
-              () ->
-                  real.target()
-                      .progress(progress -> messages.add(progress.message()))
-                      .deploy(next)
-                      .close());
-      Until.met(
-          () ->
-              restart.isDone()
-                  || messages.stream().anyMatch(message -> message.endsWith(" to catch up")));
+          CompletableFuture.runAsync(() ->
+              real.target()
+                  .progress(progress -> messages.add(progress.message()))
+                  .deploy(next)
+                  .close());
+      Until.met(() ->
+          restart.isDone()
+              || messages.stream().anyMatch(message -> message.endsWith(" to catch up")));
       assertThat(restart).isNotDone();
       assertThat(messages)
           .contains("restarting broker 1 of 3")
@@ -266,15 +260,12 @@ class ProductionClusterTest {
         real.target()
             .diff(
                 cluster(spec())
-                    .kafka(
-                        kafka ->
-                            kafka
-                                .resources(resources -> resources.heap("400Mi"))
-                                .topic("orders", topic -> topic.partitions(12)))
-                    .secured(
-                        security ->
-                            security.user(
-                                "billing", user -> user.produce("orders").consume("audit")))
+                    .kafka(kafka ->
+                        kafka
+                            .resources(resources -> resources.heap("400Mi"))
+                            .topic("orders", topic -> topic.partitions(12)))
+                    .secured(security ->
+                        security.user("billing", user -> user.produce("orders").consume("audit")))
                     .build());
 
     assertThat(changes.explain())

@@ -31,12 +31,11 @@ class QuorumMembersClusterTest {
     return ephemeralByDefault(
         cluster(NAME)
             .kraft()
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(brokers)
-                        .version("4.3.1")
-                        .topic("kept", topic -> topic.replicas(Math.min(brokers, 3))))
+            .kafka(kafka ->
+                kafka
+                    .brokers(brokers)
+                    .version("4.3.1")
+                    .topic("kept", topic -> topic.replicas(Math.min(brokers, 3))))
             .build());
   }
 

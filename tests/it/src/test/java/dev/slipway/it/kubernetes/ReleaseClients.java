@@ -71,22 +71,20 @@ final class ReleaseClients implements AutoCloseable {
     this.forwarder =
         Optional.of(release)
             .filter(chart -> chart.externalAddresses().isEmpty())
-            .map(
-                chart ->
-                    BrokerForwarder.open(
-                            "CLIENT",
-                            new ListenerSecurity.Plaintext(),
-                            pods,
-                            PortForwardDialer.of(client, chart.namespace()))
-                        .withAddedBrokers(
-                            id ->
-                                new PodPort(
-                                    pods.values()
-                                        .iterator()
-                                        .next()
-                                        .node()
-                                        .replaceFirst("\\d+$", String.valueOf(id % 100)),
-                                    9092)));
+            .map(chart ->
+                BrokerForwarder.open(
+                        "CLIENT",
+                        new ListenerSecurity.Plaintext(),
+                        pods,
+                        PortForwardDialer.of(client, chart.namespace()))
+                    .withAddedBrokers(id ->
+                        new PodPort(
+                            pods.values()
+                                .iterator()
+                                .next()
+                                .node()
+                                .replaceFirst("\\d+$", String.valueOf(id % 100)),
+                            9092)));
     try (Admin admin = admin()) {
       Until.met(() -> admin.describeCluster().nodes().get().size() == pods.size());
       admin
@@ -174,10 +172,8 @@ final class ReleaseClients implements AutoCloseable {
       return Objects.requireNonNull(admin.describeConfigs(List.of(broker)).all().get().get(broker))
           .entries()
           .stream()
-          .filter(
-              entry ->
-                  entry.value() != null
-                      && !entry.name().matches("log\\.dirs?|config\\.providers.*"))
+          .filter(entry ->
+              entry.value() != null && !entry.name().matches("log\\.dirs?|config\\.providers.*"))
           .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
   }

@@ -30,17 +30,16 @@ class RestrictedPodsTest {
   void usesNoHostNamespacesOrPorts(ManifestCase manifestCase) {
     assertThat(pods(manifestCase))
         .isNotEmpty()
-        .allSatisfy(
-            pod -> {
-              assertThat(pod.getHostNetwork()).isNull();
-              assertThat(pod.getHostPID()).isNull();
-              assertThat(pod.getHostIPC()).isNull();
-              assertThat(pod.getSecurityContext().getSysctls()).isEmpty();
-              assertThat(containers(pod))
-                  .flatExtracting(Container::getPorts)
-                  .isNotEmpty()
-                  .allSatisfy(port -> assertThat(port.getHostPort()).isNull());
-            });
+        .allSatisfy(pod -> {
+          assertThat(pod.getHostNetwork()).isNull();
+          assertThat(pod.getHostPID()).isNull();
+          assertThat(pod.getHostIPC()).isNull();
+          assertThat(pod.getSecurityContext().getSysctls()).isEmpty();
+          assertThat(containers(pod))
+              .flatExtracting(Container::getPorts)
+              .isNotEmpty()
+              .allSatisfy(port -> assertThat(port.getHostPort()).isNull());
+        });
   }
 
   @ParameterizedTest
@@ -64,25 +63,23 @@ class RestrictedPodsTest {
   void runsUnprivileged(ManifestCase manifestCase) {
     assertThat(pods(manifestCase))
         .isNotEmpty()
-        .allSatisfy(
-            pod -> {
-              assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
-              assertThat(pod.getSecurityContext().getRunAsUser()).isPositive();
-              assertThat(pod.getSecurityContext().getSeccompProfile().getType())
-                  .isEqualTo("RuntimeDefault");
-              assertThat(containers(pod))
-                  .isNotEmpty()
-                  .extracting(Container::getSecurityContext)
-                  .allSatisfy(
-                      security -> {
-                        assertThat(security.getPrivileged()).isNull();
-                        assertThat(security.getProcMount()).isNull();
-                        assertThat(security.getAllowPrivilegeEscalation()).isFalse();
-                        assertThat(security.getCapabilities().getDrop()).containsExactly("ALL");
-                        assertThat(security.getCapabilities().getAdd()).isEmpty();
-                        assertThat(security.getReadOnlyRootFilesystem()).isTrue();
-                      });
-            });
+        .allSatisfy(pod -> {
+          assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
+          assertThat(pod.getSecurityContext().getRunAsUser()).isPositive();
+          assertThat(pod.getSecurityContext().getSeccompProfile().getType())
+              .isEqualTo("RuntimeDefault");
+          assertThat(containers(pod))
+              .isNotEmpty()
+              .extracting(Container::getSecurityContext)
+              .allSatisfy(security -> {
+                assertThat(security.getPrivileged()).isNull();
+                assertThat(security.getProcMount()).isNull();
+                assertThat(security.getAllowPrivilegeEscalation()).isFalse();
+                assertThat(security.getCapabilities().getDrop()).containsExactly("ALL");
+                assertThat(security.getCapabilities().getAdd()).isEmpty();
+                assertThat(security.getReadOnlyRootFilesystem()).isTrue();
+              });
+        });
   }
 
   @ParameterizedTest
@@ -90,11 +87,10 @@ class RestrictedPodsTest {
   void disablesTokenAndServiceLinks(ManifestCase manifestCase) {
     assertThat(pods(manifestCase))
         .isNotEmpty()
-        .allSatisfy(
-            pod -> {
-              assertThat(pod.getAutomountServiceAccountToken()).isFalse();
-              assertThat(pod.getEnableServiceLinks()).isFalse();
-            });
+        .allSatisfy(pod -> {
+          assertThat(pod.getAutomountServiceAccountToken()).isFalse();
+          assertThat(pod.getEnableServiceLinks()).isFalse();
+        });
   }
 
   private static Stream<PodSpec> pods(ManifestCase manifestCase) {

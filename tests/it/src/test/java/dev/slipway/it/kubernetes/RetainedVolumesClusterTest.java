@@ -44,12 +44,11 @@ class RetainedVolumesClusterTest {
   private final ClusterSpec spec =
       cluster(name)
           .kraft()
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(1)
-                      .storage(persistent("1Gi"))
-                      .topic("ledger", topic -> topic.partitions(1)))
+          .kafka(kafka ->
+              kafka
+                  .brokers(1)
+                  .storage(persistent("1Gi"))
+                  .topic("ledger", topic -> topic.partitions(1)))
           .build();
 
   /** Tests the README's specification, which names no storage, without its mesh. */

@@ -122,12 +122,11 @@ class ScalingClusterTest {
     return ephemeralByDefault(
         cluster(NAME)
             .kraft(1)
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(brokers)
-                        .storage(persistent(size, STORAGE_CLASS))
-                        .topic(TOPIC, topic -> topic.partitions(PARTITIONS).replicas(3)))
+            .kafka(kafka ->
+                kafka
+                    .brokers(brokers)
+                    .storage(persistent(size, STORAGE_CLASS))
+                    .topic(TOPIC, topic -> topic.partitions(PARTITIONS).replicas(3)))
             .expose(nodePortPerBroker())
             .build());
   }
@@ -153,11 +152,10 @@ class ScalingClusterTest {
           .values()
           .stream()
           .flatMap(topic -> topic.partitions().stream())
-          .forEach(
-              partition ->
-                  partition.replicas().stream()
-                      .map(Node::id)
-                      .forEach(broker -> counts.merge(broker, 1, Integer::sum)));
+          .forEach(partition ->
+              partition.replicas().stream()
+                  .map(Node::id)
+                  .forEach(broker -> counts.merge(broker, 1, Integer::sum)));
     }
     return counts;
   }
@@ -201,12 +199,11 @@ class ScalingClusterTest {
         .contains("drain brokers", "Pod scaled-broker-3");
     KubernetesTarget killed =
         target()
-            .progress(
-                event -> {
-                  if (event.message().contains("stopping the drained")) {
-                    throw new IllegalCallerException("killed");
-                  }
-                });
+            .progress(event -> {
+              if (event.message().contains("stopping the drained")) {
+                throw new IllegalCallerException("killed");
+              }
+            });
     assertThatThrownBy(() -> killed.deploy(spec(3))).isInstanceOf(IllegalCallerException.class);
     assertThat(annotations()).containsEntry(LEAVING, "3");
 
@@ -292,11 +289,10 @@ class ScalingClusterTest {
     Set<String> pods = uids();
     ClusterSpec changed =
         cluster(spec(4))
-            .kafka(
-                brokers ->
-                    brokers
-                        .setting("log.retention.ms", "7200000")
-                        .setting("message.max.bytes", "2000000"))
+            .kafka(brokers ->
+                brokers
+                    .setting("log.retention.ms", "7200000")
+                    .setting("message.max.bytes", "2000000"))
             .build();
     assertThat(target().diff(changed).steps())
         .extracting(Step::kind)
@@ -493,13 +489,12 @@ class ScalingClusterTest {
       if (!requested.equals(claim.getStatus().getCapacity())) {
         client
             .resource(claim)
-            .editStatus(
-                there ->
-                    new PersistentVolumeClaimBuilder(there)
-                        .editStatus()
-                        .withCapacity(requested)
-                        .endStatus()
-                        .build());
+            .editStatus(there ->
+                new PersistentVolumeClaimBuilder(there)
+                    .editStatus()
+                    .withCapacity(requested)
+                    .endStatus()
+                    .build());
       }
     }
 

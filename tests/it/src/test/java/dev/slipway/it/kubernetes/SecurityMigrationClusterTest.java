@@ -40,11 +40,10 @@ class SecurityMigrationClusterTest {
             .build();
     ClusterSpec secured =
         cluster(plaintext)
-            .secured(
-                security ->
-                    security
-                        .plaintext("external", "clients move to plaintext")
-                        .user("all", user -> user.authentication(Authentication.NONE).admin(true)))
+            .secured(security ->
+                security
+                    .plaintext("external", "clients move to plaintext")
+                    .user("all", user -> user.authentication(Authentication.NONE).admin(true)))
             .build();
     try (KubernetesDeployment kafka = real.target().deploy(secured);
         Ledger ledger = Ledger.open(kafka)) {
@@ -81,17 +80,16 @@ class SecurityMigrationClusterTest {
             .build();
     ClusterSpec secured =
         cluster(plaintext)
-            .secured(
-                security ->
-                    security
-                        .plaintext("external", "clients move to TLS")
-                        .user(
-                            "former",
-                            user ->
-                                user.authentication(Authentication.NONE)
-                                    .produce("slipway-ledger-*")
-                                    .consume("slipway-ledger-*"))
-                        .user("billing", user -> user.produce("payments")))
+            .secured(security ->
+                security
+                    .plaintext("external", "clients move to TLS")
+                    .user(
+                        "former",
+                        user ->
+                            user.authentication(Authentication.NONE)
+                                .produce("slipway-ledger-*")
+                                .consume("slipway-ledger-*"))
+                    .user("billing", user -> user.produce("payments")))
             .build();
     real.registerNamespace(plaintext.name());
     KubernetesTarget target = real.target();
@@ -122,16 +120,15 @@ class SecurityMigrationClusterTest {
   private static KubernetesTarget killedInThirdStage(KubernetesTarget target) {
     AtomicBoolean begun = new AtomicBoolean();
     AtomicInteger restarts = new AtomicInteger();
-    return target.progress(
-        event -> {
-          begun.compareAndSet(false, event.message().startsWith("stage 2 "));
-          if (begun.get()
-              && event.phase().equals("restart")
-              && !event.message().contains(" waits: ")
-              && restarts.incrementAndGet() == 2) {
-            throw new IllegalCallerException("killed");
-          }
-        });
+    return target.progress(event -> {
+      begun.compareAndSet(false, event.message().startsWith("stage 2 "));
+      if (begun.get()
+          && event.phase().equals("restart")
+          && !event.message().contains(" waits: ")
+          && restarts.incrementAndGet() == 2) {
+        throw new IllegalCallerException("killed");
+      }
+    });
   }
 
   private void revert(ClusterSpec plaintext) {

@@ -175,16 +175,13 @@ abstract class SecurityTestBase {
     ClusterSpec more =
         cluster(spec)
             .label("team", "audit")
-            .secured(
-                security ->
-                    security
-                        .user("audit", user -> user.produce("news").requestPercentage(50))
-                        .user(
-                            "Jane_Doe@example.com",
-                            user ->
-                                user.produce("news")
-                                    .passwordSecret("passwords")
-                                    .passwordKey("jane")))
+            .secured(security ->
+                security
+                    .user("audit", user -> user.produce("news").requestPercentage(50))
+                    .user(
+                        "Jane_Doe@example.com",
+                        user ->
+                            user.produce("news").passwordSecret("passwords").passwordKey("jane")))
             .build();
     assertThatThrownBy(() -> target.deploy(more))
         .isInstanceOf(ApplyException.class)
@@ -236,14 +233,13 @@ abstract class SecurityTestBase {
   void checksGivenCertificateBeforeBrokersReadIt() throws Exception {
     ClusterSpec given =
         cluster(spec)
-            .secured(
-                security ->
-                    security
-                        .deleteOtherUsers(true)
-                        .listener(
-                            "tls",
-                            listener ->
-                                listener.authentication(Authentication.NONE).certificate("own")))
+            .secured(security ->
+                security
+                    .deleteOtherUsers(true)
+                    .listener(
+                        "tls",
+                        listener ->
+                            listener.authentication(Authentication.NONE).certificate("own")))
             .build();
     assertThatThrownBy(() -> target.deploy(given))
         .isInstanceOf(ApplyException.class)
@@ -294,15 +290,14 @@ abstract class SecurityTestBase {
     Until.met(() -> real.client().getApiResources("cert-manager.io/v1") != null);
     ClusterSpec managed =
         cluster(spec)
-            .secured(
-                security ->
-                    security.listener(
-                        "tls",
-                        listener ->
-                            listener
-                                .authentication(Authentication.NONE)
-                                .clusterIssuer("company")
-                                .host("kafka.example.com")))
+            .secured(security ->
+                security.listener(
+                    "tls",
+                    listener ->
+                        listener
+                            .authentication(Authentication.NONE)
+                            .clusterIssuer("company")
+                            .host("kafka.example.com")))
             .build();
     var object =
         real.client()
@@ -347,10 +342,9 @@ abstract class SecurityTestBase {
       output.add(secret.getMetadata());
       secret.getData().keySet().stream()
           .filter(key -> key.matches(".*(pem|key|password)"))
-          .forEach(
-              key ->
-                  credentials.addAll(
-                      List.of(text(secret, key), secret.getData().getOrDefault(key, ""))));
+          .forEach(key ->
+              credentials.addAll(
+                  List.of(text(secret, key), secret.getData().getOrDefault(key, ""))));
     }
     output.addAll(
         List.of(
@@ -415,12 +409,11 @@ abstract class SecurityTestBase {
             .secured(security -> security.user("billing", user -> user.produce("news")))
             .build();
     KubernetesTarget interrupted =
-        target.progress(
-            event -> {
-              if (event.message().startsWith("the permissions")) {
-                throw new IllegalCallerException(event.message());
-              }
-            });
+        target.progress(event -> {
+          if (event.message().startsWith("the permissions")) {
+            throw new IllegalCallerException(event.message());
+          }
+        });
 
     assertThatThrownBy(() -> interrupted.deploy(without))
         .hasMessageContaining("the permissions are set");

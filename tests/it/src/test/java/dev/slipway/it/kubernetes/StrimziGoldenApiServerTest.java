@@ -60,14 +60,13 @@ class StrimziGoldenApiServerTest {
   private static ClusterSpec withKraft(ClusterSpec spec) {
     return spec.quorum() instanceof ZooKeeperSpec servers
         ? spec.toBuilder()
-            .kraft(
-                kraft ->
-                    kraft
-                        .controllers(servers.servers())
-                        .storage(servers.storage())
-                        .resources(servers.resources())
-                        .placement(servers.placement())
-                        .pod(servers.pod()))
+            .kraft(kraft ->
+                kraft
+                    .controllers(servers.servers())
+                    .storage(servers.storage())
+                    .resources(servers.resources())
+                    .placement(servers.placement())
+                    .pod(servers.pod()))
             .build()
         : spec;
   }

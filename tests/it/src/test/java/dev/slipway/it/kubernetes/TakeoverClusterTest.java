@@ -78,10 +78,9 @@ class TakeoverClusterTest {
 
   private static ClusterSpec described(BitnamiRelease release) throws Exception {
     // New topics take a moment to get in sync.
-    Until.met(
-        () ->
-            release.inspect().obstacles().stream()
-                .noneMatch(obstacle -> obstacle.place().startsWith("partitions")));
+    Until.met(() ->
+        release.inspect().obstacles().stream()
+            .noneMatch(obstacle -> obstacle.place().startsWith("partitions")));
     ReleaseDescription description = release.inspect();
     assertThat(description.obstacles()).isEmpty();
     return description.spec();
@@ -248,14 +247,8 @@ class TakeoverClusterTest {
           .singleElement()
           .asString()
           .contains("in the chart store, set the value kafka.enabled=false", "helm upgrade shop");
-      Until.met(
-          () ->
-              !admin
-                  .describeFeatures()
-                  .featureMetadata()
-                  .get()
-                  .finalizedFeatures()
-                  .equals(features));
+      Until.met(() ->
+          !admin.describeFeatures().featureMetadata().get().finalizedFeatures().equals(features));
       assertThat(
               List.<HasMetadata>of(
                   real.client()
@@ -269,10 +262,9 @@ class TakeoverClusterTest {
                       .inNamespace(chart.namespace())
                       .withName("shop-kafka-controller")
                       .get()))
-          .allSatisfy(
-              object ->
-                  assertThat(object.getMetadata().getAnnotations())
-                      .containsEntry("helm.sh/resource-policy", "keep"));
+          .allSatisfy(object ->
+              assertThat(object.getMetadata().getAnnotations())
+                  .containsEntry("helm.sh/resource-policy", "keep"));
       clients.check();
     }
     try (KubernetesDeployment secured =
@@ -340,12 +332,11 @@ class TakeoverClusterTest {
       moveAllPartitions(admin, 100, 101);
       chart.dedicateControllers();
       // A broker that still has the controller's old address is about to be fenced.
-      Until.met(
-          () ->
-              admin.describeMetadataQuorum().quorumInfo().get().observers().stream()
-                  .map(QuorumInfo.ReplicaState::replicaId)
-                  .toList()
-                  .containsAll(List.of(100, 101)));
+      Until.met(() ->
+          admin.describeMetadataQuorum().quorumInfo().get().observers().stream()
+              .map(QuorumInfo.ReplicaState::replicaId)
+              .toList()
+              .containsAll(List.of(100, 101)));
       admin.unregisterBroker(0).all().get();
       Until.met(() -> release.inspect().obstacles().isEmpty());
       clients.assertUndisturbed("steps");
@@ -447,17 +438,16 @@ class TakeoverClusterTest {
       verify(release.takeOver(spec));
       clients.assertUndisturbed("takeover");
       assertThat(admin.describeTopics(List.of("uneven")).topicNameValues().values())
-          .allMatch(
-              topic ->
-                  topic
-                          .toCompletionStage()
-                          .toCompletableFuture()
-                          .join()
-                          .partitions()
-                          .get(0)
-                          .replicas()
-                          .size()
-                      == 2);
+          .allMatch(topic ->
+              topic
+                      .toCompletionStage()
+                      .toCompletableFuture()
+                      .join()
+                      .partitions()
+                      .get(0)
+                      .replicas()
+                      .size()
+                  == 2);
       clients.check();
     }
   }
@@ -529,33 +519,25 @@ class TakeoverClusterTest {
     Stream.<Class<? extends HasMetadata>>concat(
             LightKinds.of(ServerVersion.of("1.36")).stream(),
             Stream.of(StatefulSet.class, PersistentVolumeClaim.class))
-        .flatMap(
-            kind ->
-                real
-                    .client()
-                    .resources(kind)
-                    .inNamespace(chart.namespace())
-                    .list()
-                    .getItems()
-                    .stream())
-        .forEach(
-            object -> {
-              JsonNode json =
-                  real.client().getKubernetesSerialization().convertValue(object, JsonNode.class);
-              objects.put(
-                  Ownership.named(object),
-                  List.of(
-                          new TreeMap<>(object.getMetadata().getLabels()),
-                          new TreeMap<>(object.getMetadata().getAnnotations()),
-                          json.path("spec"),
-                          json.path("data"),
-                          object.getMetadata().getManagedFields().stream()
-                              .filter(entry -> entry.getSubresource() == null)
-                              .map(ManagedFieldsEntry::getManager)
-                              .sorted()
-                              .toList())
-                      .toString());
-            });
+        .flatMap(kind ->
+            real.client().resources(kind).inNamespace(chart.namespace()).list().getItems().stream())
+        .forEach(object -> {
+          JsonNode json =
+              real.client().getKubernetesSerialization().convertValue(object, JsonNode.class);
+          objects.put(
+              Ownership.named(object),
+              List.of(
+                      new TreeMap<>(object.getMetadata().getLabels()),
+                      new TreeMap<>(object.getMetadata().getAnnotations()),
+                      json.path("spec"),
+                      json.path("data"),
+                      object.getMetadata().getManagedFields().stream()
+                          .filter(entry -> entry.getSubresource() == null)
+                          .map(ManagedFieldsEntry::getManager)
+                          .sorted()
+                          .toList())
+                  .toString());
+        });
     return objects;
   }
 

@@ -18,13 +18,12 @@ final class TakeoverProgram {
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
       BitnamiRelease release =
           BitnamiRelease.of(client, arguments[0], ChartStandIn.RELEASE)
-              .progress(
-                  message -> {
-                    System.out.println(message);
-                    if ((message.phase() + ": " + message.message()).contains(arguments[2])) {
-                      Runtime.getRuntime().halt(EXIT_CODE);
-                    }
-                  });
+              .progress(message -> {
+                System.out.println(message);
+                if ((message.phase() + ": " + message.message()).contains(arguments[2])) {
+                  Runtime.getRuntime().halt(EXIT_CODE);
+                }
+              });
       switch (arguments[1]) {
         case "takeOver" -> release.takeOver(release.inspect().spec()).close();
         case "rollBack" -> release.rollBack();

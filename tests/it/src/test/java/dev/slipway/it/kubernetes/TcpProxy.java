@@ -16,15 +16,14 @@ final class TcpProxy implements AutoCloseable {
   /** Listens at a port and forwards connections to the same port of the pod. */
   static TcpProxy start(String address, int port, String pod) throws IOException {
     ServerSocket server = new ServerSocket(port, 50, InetAddress.getByName(address));
-    begin(
-        () -> {
-          while (true) {
-            Socket client = server.accept();
-            Socket broker = new Socket(pod, port);
-            begin(() -> client.getInputStream().transferTo(broker.getOutputStream()));
-            begin(() -> broker.getInputStream().transferTo(client.getOutputStream()));
-          }
-        });
+    begin(() -> {
+      while (true) {
+        Socket client = server.accept();
+        Socket broker = new Socket(pod, port);
+        begin(() -> client.getInputStream().transferTo(broker.getOutputStream()));
+        begin(() -> broker.getInputStream().transferTo(client.getOutputStream()));
+      }
+    });
     return new TcpProxy(server);
   }
 

@@ -122,27 +122,25 @@ class TeamsClusterTest {
       assertThat(target.diff(kafka.spec()).steps()).isEmpty();
     } finally {
       teams()
-          .forEach(
-              team ->
-                  real.client()
-                      .resource(team)
-                      .patch(
-                          PatchContext.of(PatchType.JSON_MERGE),
-                          "{\"metadata\":{\"finalizers\":null}}"));
+          .forEach(team ->
+              real.client()
+                  .resource(team)
+                  .patch(
+                      PatchContext.of(PatchType.JSON_MERGE),
+                      "{\"metadata\":{\"finalizers\":null}}"));
     }
   }
 
   private void deployInShortCalls(ClusterSpec spec) throws Exception {
-    Until.met(
-        () -> {
-          try {
-            real.target().withTimeout(Duration.ofSeconds(5)).deploy(spec).close();
-            return true;
-          } catch (ProvisioningException e) {
-            assertThat(e).satisfies(hasCode(FailureCode.NOT_FINISHED));
-            return false;
-          }
-        });
+    Until.met(() -> {
+      try {
+        real.target().withTimeout(Duration.ofSeconds(5)).deploy(spec).close();
+        return true;
+      } catch (ProvisioningException e) {
+        assertThat(e).satisfies(hasCode(FailureCode.NOT_FINISHED));
+        return false;
+      }
+    });
   }
 
   private static OtherJvm shard(int number) throws IOException {

@@ -111,13 +111,12 @@ class TerminatingClaimsClusterTest {
   private ClusterSpec spec(String queuedRequests) {
     return cluster(name)
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .storage(persistent("1Gi"))
-                    .setting("queued.max.requests", queuedRequests)
-                    .topic(LEDGER.topic(), topic -> topic.partitions(1)))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .storage(persistent("1Gi"))
+                .setting("queued.max.requests", queuedRequests)
+                .topic(LEDGER.topic(), topic -> topic.partitions(1)))
         .build();
   }
 
@@ -155,11 +154,10 @@ class TerminatingClaimsClusterTest {
       consumer.seekToBeginning(List.of(LEDGER));
       long end = consumer.endOffsets(List.of(LEDGER)).getOrDefault(LEDGER, 0L);
       List<String> values = new ArrayList<>();
-      Until.met(
-          () -> {
-            consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
-            return consumer.position(LEDGER) >= end;
-          });
+      Until.met(() -> {
+        consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+        return consumer.position(LEDGER) >= end;
+      });
       return values;
     }
   }

@@ -60,11 +60,10 @@ class TlsPassthroughClusterTest {
             .containsEntry("bootstrap.servers", "kafka.routed.test:" + gateway.port())
             .doesNotContainKey("ssl.endpoint.identification.algorithm");
         assertThat(real.target().checkExposures().ways())
-            .anySatisfy(
-                way -> {
-                  assertThat(way.exposure()).contains("viaGateway");
-                  assertThat(way.reason()).contains("passes TLS through");
-                });
+            .anySatisfy(way -> {
+              assertThat(way.exposure()).contains("viaGateway");
+              assertThat(way.reason()).contains("passes TLS through");
+            });
         traffic = Traffic.start(three.clientSettings(), TOPIC);
       }
       traffic.awaitAcknowledged(10);
@@ -100,12 +99,11 @@ class TlsPassthroughClusterTest {
         CompletableFuture.supplyAsync(
             () ->
                 real.target()
-                    .progress(
-                        progress -> {
-                          if (progress.message().contains("NotAllowedByListeners")) {
-                            refused.complete(true);
-                          }
-                        })
+                    .progress(progress -> {
+                      if (progress.message().contains("NotAllowedByListeners")) {
+                        refused.complete(true);
+                      }
+                    })
                     .deploy(spec),
             task -> new Thread(task).start());
     CompletableFuture.anyOf(refused, deploying).get(15, TimeUnit.MINUTES);
@@ -150,11 +148,10 @@ spec:
         kafka::verify,
         report ->
             assertThat(report.failures())
-                .anySatisfy(
-                    failure -> {
-                      assertThat(failure.probe()).isEqualTo(probe);
-                      assertThat(failure.seen()).contains(seen);
-                    }));
+                .anySatisfy(failure -> {
+                  assertThat(failure.probe()).isEqualTo(probe);
+                  assertThat(failure.seen()).contains(seen);
+                }));
   }
 
   @Test
@@ -173,12 +170,11 @@ spec:
 
       KubernetesTarget target =
           real.target()
-              .progress(
-                  progress -> {
-                    if (progress.phase().equals("routes")) {
-                      publishAddresses(name);
-                    }
-                  });
+              .progress(progress -> {
+                if (progress.phase().equals("routes")) {
+                  publishAddresses(name);
+                }
+              });
       try (KubernetesDeployment kafka =
           target.deploy(plain.expose(HOSTS.viaIngress(name).port(controller.port())).build())) {
         kafka.verify(Until.LIMIT).orThrow();
@@ -198,13 +194,12 @@ spec:
         .ingresses()
         .inNamespace(namespace)
         .resources()
-        .forEach(
-            ingress ->
-                ingress
-                    .subresource("status")
-                    .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"status\": {\"loadBalancer\": {\"ingress\": [{\"ip\": \"127.0.0.1\"}]}}}"));
+        .forEach(ingress ->
+            ingress
+                .subresource("status")
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    "{\"status\": {\"loadBalancer\": {\"ingress\": [{\"ip\": \"127.0.0.1\"}]}}}"));
   }
 
   @Test

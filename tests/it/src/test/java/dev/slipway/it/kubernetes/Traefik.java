@@ -99,13 +99,12 @@ spec: {controller: example.com/%1$s}
     for (String resource : RESOURCES) {
       apply(client, Files.readString(Path.of(folder, GROUP + "_" + resource + ".yaml")));
     }
-    Until.met(
-        () ->
-            Stream.ofNullable(client.getApiResources(GROUP + "/v1"))
-                .flatMap(served -> served.getResources().stream())
-                .map(APIResource::getName)
-                .toList()
-                .containsAll(RESOURCES));
+    Until.met(() ->
+        Stream.ofNullable(client.getApiResources(GROUP + "/v1"))
+            .flatMap(served -> served.getResources().stream())
+            .map(APIResource::getName)
+            .toList()
+            .containsAll(RESOURCES));
   }
 
   static void apply(KubernetesClient client, String yaml) {

@@ -101,14 +101,13 @@ class TrafficGraphClusterTest {
   private void restartInPlace() {
     List<Pod> nodes = pods(NAME).toList();
     nodes.forEach(pod -> shell(pod).run("kill 1"));
-    nodes.forEach(
-        pod ->
-            real.client()
-                .resource(pod)
-                .waitUntilCondition(
-                    now -> now.getStatus().getContainerStatuses().get(0).getRestartCount() > 0,
-                    RECOVERY_LIMIT.toMillis(),
-                    TimeUnit.MILLISECONDS));
+    nodes.forEach(pod ->
+        real.client()
+            .resource(pod)
+            .waitUntilCondition(
+                now -> now.getStatus().getContainerStatuses().get(0).getRestartCount() > 0,
+                RECOVERY_LIMIT.toMillis(),
+                TimeUnit.MILLISECONDS));
   }
 
   /** Returns the connections whose packets are dropped. */
@@ -117,15 +116,14 @@ class TrafficGraphClusterTest {
         .collect(Collectors.groupingBy(flow -> flow.from().getMetadata().getName()))
         .values()
         .parallelStream()
-        .flatMap(
-            own -> {
-              String script =
-                  own.stream()
-                      .map(TrafficGraphClusterTest::connectCommand)
-                      .collect(Collectors.joining());
-              String dropped = shell(own.get(0).from()).run(script + "wait");
-              return own.stream().filter(flow -> dropped.contains("[" + flow.target() + "]"));
-            })
+        .flatMap(own -> {
+          String script =
+              own.stream()
+                  .map(TrafficGraphClusterTest::connectCommand)
+                  .collect(Collectors.joining());
+          String dropped = shell(own.get(0).from()).run(script + "wait");
+          return own.stream().filter(flow -> dropped.contains("[" + flow.target() + "]"));
+        })
         .map(Flow::toString)
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -156,17 +154,15 @@ class TrafficGraphClusterTest {
   private List<Flow> flows(List<TrafficEdge> graph) {
     List<Pod> all = pods().toList();
     return all.stream()
-        .flatMap(
-            from ->
-                all.stream()
-                    .filter(to -> !to.equals(from))
-                    .flatMap(
-                        to ->
-                            graph.stream()
-                                .filter(edge -> PacketFilter.matches(edge.to(), to))
-                                .map(TrafficEdge::port)
-                                .distinct()
-                                .map(port -> new Flow(from, to, port))))
+        .flatMap(from ->
+            all.stream()
+                .filter(to -> !to.equals(from))
+                .flatMap(to ->
+                    graph.stream()
+                        .filter(edge -> PacketFilter.matches(edge.to(), to))
+                        .map(TrafficEdge::port)
+                        .distinct()
+                        .map(port -> new Flow(from, to, port))))
         .toList();
   }
 

@@ -39,20 +39,17 @@ class UnreachableApiServerTest {
       try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
         Map<String, CompletableFuture<Void>> running = new TreeMap<>();
         operations(client)
-            .forEach(
-                (name, operation) ->
-                    running.put(
-                        name,
-                        CompletableFuture.runAsync(operation, task -> new Thread(task).start())));
+            .forEach((name, operation) ->
+                running.put(
+                    name, CompletableFuture.runAsync(operation, task -> new Thread(task).start())));
 
-        running.forEach(
-            (name, operation) ->
-                assertThat(operation.handle((done, failure) -> failure).join())
-                    .as(name)
-                    .cause()
-                    .isInstanceOf(ProvisioningException.class)
-                    .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
-                    .hasMessageContainingAll("API server " + address, "Connection refused"));
+        running.forEach((name, operation) ->
+            assertThat(operation.handle((done, failure) -> failure).join())
+                .as(name)
+                .cause()
+                .isInstanceOf(ProvisioningException.class)
+                .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
+                .hasMessageContainingAll("API server " + address, "Connection refused"));
       }
     }
   }

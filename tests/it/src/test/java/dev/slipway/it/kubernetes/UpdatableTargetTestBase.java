@@ -123,11 +123,10 @@ abstract class UpdatableTargetTestBase {
                 spec -> spec.editTopic("green", topic -> topic.partitions(1)),
             FailureCode.INVALID_SPECIFICATION,
                 spec -> spec.editTopic("green", topic -> topic.replicas(3)));
-    refused.forEach(
-        (code, change) ->
-            assertThatThrownBy(() -> update(change))
-                .satisfies(hasCode(code))
-                .hasMessageContaining("green"));
+    refused.forEach((code, change) ->
+        assertThatThrownBy(() -> update(change))
+            .satisfies(hasCode(code))
+            .hasMessageContaining("green"));
     assertThatThrownBy(
             () -> target().deleteTopics(NAME, NAME, List.of("green", "__consumer_offsets")))
         .satisfies(hasCode(FailureCode.DATA_AT_RISK));
@@ -174,15 +173,14 @@ abstract class UpdatableTargetTestBase {
                 Risk.Kind.DELETES_DATA);
 
         assertThat(changes.explain()).contains("replicas").doesNotContain("blue");
-        Until.met(
-            () ->
-                Objects.requireNonNull(
-                            admin.describeTopics(List.of("grey")).allTopicNames().get().get("grey"))
-                        .partitions()
-                        .get(0)
-                        .isr()
-                        .size()
-                    == replicas);
+        Until.met(() ->
+            Objects.requireNonNull(
+                        admin.describeTopics(List.of("grey")).allTopicNames().get().get("grey"))
+                    .partitions()
+                    .get(0)
+                    .isr()
+                    .size()
+                == replicas);
       }
 
       assertThat(admin.describeAcls(denial.toFilter()).values().get()).containsExactly(denial);
@@ -199,10 +197,8 @@ abstract class UpdatableTargetTestBase {
     List<String> names = IntStream.range(0, 6).mapToObj(i -> "parallel-" + i).toList();
 
     names.stream()
-        .map(
-            name ->
-                CompletableFuture.runAsync(
-                    () -> update(team(name)), task -> new Thread(task).start()))
+        .map(name ->
+            CompletableFuture.runAsync(() -> update(team(name)), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
 

@@ -92,11 +92,10 @@ class VolumeMoveClusterTest {
 
       real.target()
           .throttleReplication(DataSize.of("10Mi"))
-          .progress(
-              event ->
-                  Optional.of(event)
-                      .filter(one -> one.severity() == Progress.Severity.WARNING)
-                      .ifPresent(warnings::add))
+          .progress(event ->
+              Optional.of(event)
+                  .filter(one -> one.severity() == Progress.Severity.WARNING)
+                  .ifPresent(warnings::add))
           .deployApproved(moved, real.target().diff(moved).summary().approval())
           .close();
 
@@ -139,19 +138,17 @@ class VolumeMoveClusterTest {
             ? cluster(name).kraft(controllers -> controllers.controllers(3).storage(storage))
             : cluster(name).zookeeper(servers -> servers.servers(3).storage(storage));
     return withQuorum
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .version(usesKraft ? "4.3.1" : "3.9.2")
-                    .storage(storage)
-                    .rackLabel("kubernetes.io/hostname")
-                    .resources(resources -> resources.heap("320Mi"))
-                    .topic(TOPIC, topic -> topic.partitions(6))
-                    .topic(
-                        SINGLE,
-                        topic ->
-                            topic.partitions(3).replicas(1).setting("min.insync.replicas", "1")))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .version(usesKraft ? "4.3.1" : "3.9.2")
+                .storage(storage)
+                .rackLabel("kubernetes.io/hostname")
+                .resources(resources -> resources.heap("320Mi"))
+                .topic(TOPIC, topic -> topic.partitions(6))
+                .topic(
+                    SINGLE,
+                    topic -> topic.partitions(3).replicas(1).setting("min.insync.replicas", "1")))
         .expose(nodePortPerBroker())
         .build();
   }

@@ -48,12 +48,11 @@ class WithoutVolumesClusterTest {
         Ledger ledger = Ledger.open(one)) {
       ledger.awaitMore(50);
       KubernetesTarget killed =
-          target.progress(
-              event -> {
-                if (event.message().contains("the quorum will have")) {
-                  throw new IllegalCallerException("killed");
-                }
-              });
+          target.progress(event -> {
+            if (event.message().contains("the quorum will have")) {
+              throw new IllegalCallerException("killed");
+            }
+          });
       assertThatThrownBy(() -> killed.deploy(combinedBrokers(name, 3)))
           .isInstanceOf(IllegalCallerException.class);
 

@@ -39,20 +39,18 @@ class ZonesClusterTest {
   /** Returns a cluster whose clients connect through the first Kubernetes node. */
   private ClusterSpec spec(String name, int brokers) {
     return cluster(name)
-        .zookeeper(
-            servers ->
-                servers
-                    .servers(3)
-                    .storage(persistent("1Gi"))
-                    .placement(placement -> placement.spread(SpreadSpec.overZones(3))))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(brokers)
-                    .storage(persistent("1Gi"))
-                    .resources(resources -> resources.heap("256Mi"))
-                    .setting("replica.fetch.max.bytes", "100")
-                    .placement(placement -> placement.spread(SpreadSpec.overZones(3))))
+        .zookeeper(servers ->
+            servers
+                .servers(3)
+                .storage(persistent("1Gi"))
+                .placement(placement -> placement.spread(SpreadSpec.overZones(3))))
+        .kafka(kafka ->
+            kafka
+                .brokers(brokers)
+                .storage(persistent("1Gi"))
+                .resources(resources -> resources.heap("256Mi"))
+                .setting("replica.fetch.max.bytes", "100")
+                .placement(placement -> placement.spread(SpreadSpec.overZones(3))))
         .expose(nodePortPerBroker().host(real.nodeAddresses().get(0)))
         .build();
   }
@@ -65,15 +63,14 @@ class ZonesClusterTest {
         Ledger ledger = Ledger.open(kafka)) {
       List<String> nodes =
           IntStream.range(0, 3)
-              .mapToObj(
-                  id ->
-                      real.client()
-                          .pods()
-                          .inNamespace(name)
-                          .withName(name + "-broker-" + id)
-                          .get()
-                          .getSpec()
-                          .getNodeName())
+              .mapToObj(id ->
+                  real.client()
+                      .pods()
+                      .inNamespace(name)
+                      .withName(name + "-broker-" + id)
+                      .get()
+                      .getSpec()
+                      .getNodeName())
               .toList();
       try (SlowFollowers followers = new SlowFollowers(kafka)) {
         assertThat(drain(nodes.get(0), name, "5m")).contains("drained");
@@ -165,9 +162,8 @@ class ZonesClusterTest {
               new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
         for (var sent :
             IntStream.range(0, 18)
-                .mapToObj(
-                    partition ->
-                        producer.send(new ProducerRecord<>("orders", partition, "key", "tea")))
+                .mapToObj(partition ->
+                    producer.send(new ProducerRecord<>("orders", partition, "key", "tea")))
                 .toList()) {
           assertThat(sent.get().offset()).isZero();
         }

@@ -13,12 +13,11 @@ class ZooKeeperNodeFailureClusterTest extends NodeFailureTestBase {
     super(
         cluster("node-failure")
             .zookeeper(servers -> servers.servers(3).storage(persistent("1Gi")))
-            .kafka(
-                brokers ->
-                    brokers
-                        .brokers(3)
-                        .storage(persistent("1Gi"))
-                        .topic(TOPIC, topic -> topic.partitions(PARTITIONS)))
+            .kafka(brokers ->
+                brokers
+                    .brokers(3)
+                    .storage(persistent("1Gi"))
+                    .topic(TOPIC, topic -> topic.partitions(PARTITIONS)))
             .expose(nodePortPerBroker())
             .build());
   }

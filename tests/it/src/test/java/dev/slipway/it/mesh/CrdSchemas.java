@@ -72,23 +72,17 @@ final class CrdSchemas {
 
   private Optional<JsonNode> schema(JsonNode object) {
     return definitions.stream()
-        .filter(
-            definition ->
-                definition.at("/spec/names/kind").asText().equals(object.at("/kind").asText()))
-        .flatMap(
-            definition ->
-                Stream.of(definition)
-                    .flatMap(
-                        one ->
-                            java.util.stream.StreamSupport.stream(
-                                one.at("/spec/versions").spliterator(), false))
-                    .filter(version -> version.at("/served").asBoolean())
-                    .filter(
-                        version ->
-                            (definition.at("/spec/group").asText()
-                                    + "/"
-                                    + version.at("/name").asText())
-                                .equals(object.at("/apiVersion").asText())))
+        .filter(definition ->
+            definition.at("/spec/names/kind").asText().equals(object.at("/kind").asText()))
+        .flatMap(definition ->
+            Stream.of(definition)
+                .flatMap(one ->
+                    java.util.stream.StreamSupport.stream(
+                        one.at("/spec/versions").spliterator(), false))
+                .filter(version -> version.at("/served").asBoolean())
+                .filter(version ->
+                    (definition.at("/spec/group").asText() + "/" + version.at("/name").asText())
+                        .equals(object.at("/apiVersion").asText())))
         .map(version -> version.at("/schema/openAPIV3Schema"))
         .findFirst();
   }
@@ -104,28 +98,26 @@ final class CrdSchemas {
     }
     schema
         .at("/required")
-        .forEach(
-            required -> {
-              if (!value.has(required.asText())) {
-                violations.add(path + "." + required.asText() + ": missing");
-              }
-            });
+        .forEach(required -> {
+          if (!value.has(required.asText())) {
+            violations.add(path + "." + required.asText() + ": missing");
+          }
+        });
     if (value.isObject()) {
       value
           .properties()
-          .forEach(
-              property -> {
-                JsonNode known = schema.at("/properties").path(property.getKey());
-                JsonNode any = schema.at("/additionalProperties");
-                String inner = path + "." + property.getKey();
-                if (!known.isMissingNode()) {
-                  check(inner, property.getValue(), known, violations);
-                } else if (any.isObject()) {
-                  check(inner, property.getValue(), any, violations);
-                } else {
-                  violations.add(inner + ": would be pruned");
-                }
-              });
+          .forEach(property -> {
+            JsonNode known = schema.at("/properties").path(property.getKey());
+            JsonNode any = schema.at("/additionalProperties");
+            String inner = path + "." + property.getKey();
+            if (!known.isMissingNode()) {
+              check(inner, property.getValue(), known, violations);
+            } else if (any.isObject()) {
+              check(inner, property.getValue(), any, violations);
+            } else {
+              violations.add(inner + ": would be pruned");
+            }
+          });
     }
     for (int i = 0; value.isArray() && i < value.size(); i++) {
       check(path + "[" + i + "]", value.get(i), schema.at("/items"), violations);

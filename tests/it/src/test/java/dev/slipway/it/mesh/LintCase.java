@@ -124,13 +124,12 @@ record LintCase(MeshCode code, MeshCase base, UnaryOperator<List<HasMetadata>> c
                         objects.stream(),
                         objects.stream()
                             .filter(object -> is(object, Service.class, BROKER))
-                            .map(
-                                object ->
-                                    new ServiceBuilder((Service) object)
-                                        .editMetadata()
-                                        .withName("kafka-metrics")
-                                        .endMetadata()
-                                        .build()))
+                            .map(object ->
+                                new ServiceBuilder((Service) object)
+                                    .editMetadata()
+                                    .withName("kafka-metrics")
+                                    .endMetadata()
+                                    .build()))
                     .toList()),
         osm(
             MeshCode.TARGET_PORT_TWICE,
@@ -179,58 +178,54 @@ record LintCase(MeshCode code, MeshCase base, UnaryOperator<List<HasMetadata>> c
                         .build())),
         osm(
             MeshCode.PROBE_UNHANDLED,
-            pods(
-                pod ->
-                    pod.editSpec()
-                        .editFirstContainer()
-                        .withNewLivenessProbe()
-                        .withNewGrpc()
-                        .withPort(9092)
-                        .endGrpc()
-                        .endLivenessProbe()
-                        .endContainer()
-                        .endSpec())),
+            pods(pod ->
+                pod.editSpec()
+                    .editFirstContainer()
+                    .withNewLivenessProbe()
+                    .withNewGrpc()
+                    .withPort(9092)
+                    .endGrpc()
+                    .endLivenessProbe()
+                    .endContainer()
+                    .endSpec())),
         osm(
             MeshCode.PROBE_TWICE,
-            pods(
-                pod ->
-                    pod.editSpec()
-                        .editFirstContainer()
-                        .withNewLivenessProbe()
-                        .withNewTcpSocket()
-                        .withPort(new IntOrString(9092))
-                        .endTcpSocket()
-                        .endLivenessProbe()
-                        .endContainer()
-                        .addNewContainer()
-                        .withName("exporter")
-                        .withNewLivenessProbe()
-                        .withNewHttpGet()
-                        .withPort(new IntOrString(9308))
-                        .endHttpGet()
-                        .endLivenessProbe()
-                        .endContainer()
-                        .endSpec())),
+            pods(pod ->
+                pod.editSpec()
+                    .editFirstContainer()
+                    .withNewLivenessProbe()
+                    .withNewTcpSocket()
+                    .withPort(new IntOrString(9092))
+                    .endTcpSocket()
+                    .endLivenessProbe()
+                    .endContainer()
+                    .addNewContainer()
+                    .withName("exporter")
+                    .withNewLivenessProbe()
+                    .withNewHttpGet()
+                    .withPort(new IntOrString(9308))
+                    .endHttpGet()
+                    .endLivenessProbe()
+                    .endContainer()
+                    .endSpec())),
         osm(
             MeshCode.RESERVED,
-            pods(
-                pod ->
-                    pod.editSpec()
-                        .editFirstContainer()
-                        .addNewPort()
-                        .withContainerPort(15_001)
-                        .endPort()
-                        .endContainer()
-                        .endSpec())),
+            pods(pod ->
+                pod.editSpec()
+                    .editFirstContainer()
+                    .addNewPort()
+                    .withContainerPort(15_001)
+                    .endPort()
+                    .endContainer()
+                    .endSpec())),
         istioPods(
             MeshCode.RESERVED,
-            pods(
-                pod ->
-                    pod.editSpec()
-                        .editSecurityContext()
-                        .withRunAsUser(1337L)
-                        .endSecurityContext()
-                        .endSpec())),
+            pods(pod ->
+                pod.editSpec()
+                    .editSecurityContext()
+                    .withRunAsUser(1337L)
+                    .endSecurityContext()
+                    .endSpec())),
         osm(MeshCode.EXCLUDED_PORT, withExcludedPorts("9094,9092")),
         osm(
             MeshCode.EXCLUDED_PORT,
@@ -264,26 +259,23 @@ record LintCase(MeshCode code, MeshCase base, UnaryOperator<List<HasMetadata>> c
 
   private static List<LintCase> ofTargets() {
     return List.of(
-        target(
-            target ->
-                new TrafficTarget.Spec(
-                    new TrafficTarget.Identity("ServiceAccount", SERVERS, "elsewhere"),
-                    target.rules(),
-                    target.sources())),
+        target(target ->
+            new TrafficTarget.Spec(
+                new TrafficTarget.Identity("ServiceAccount", SERVERS, "elsewhere"),
+                target.rules(),
+                target.sources())),
         target(target -> new TrafficTarget.Spec(target.destination(), target.rules(), List.of())),
         target(target -> new TrafficTarget.Spec(target.destination(), List.of(), target.sources())),
-        target(
-            target ->
-                new TrafficTarget.Spec(
-                    target.destination(),
-                    List.of(new TrafficTarget.Rule("UDPRoute", "dns")),
-                    target.sources())),
-        target(
-            target ->
-                new TrafficTarget.Spec(
-                    target.destination(),
-                    List.of(new TrafficTarget.Rule("TCPRoute", "zookeeper")),
-                    target.sources())),
+        target(target ->
+            new TrafficTarget.Spec(
+                target.destination(),
+                List.of(new TrafficTarget.Rule("UDPRoute", "dns")),
+                target.sources())),
+        target(target ->
+            new TrafficTarget.Spec(
+                target.destination(),
+                List.of(new TrafficTarget.Rule("TCPRoute", "zookeeper")),
+                target.sources())),
         osm(
             MeshCode.TRAFFIC_TARGET,
             SmiTcpRoute.class,
@@ -432,11 +424,10 @@ record LintCase(MeshCode code, MeshCase base, UnaryOperator<List<HasMetadata>> c
   }
 
   private static UnaryOperator<StatefulSet> withExcludedPorts(String ports) {
-    return pods(
-        pod ->
-            pod.editMetadata()
-                .addToAnnotations("openservicemesh.io/inbound-port-exclusion-list", ports)
-                .endMetadata());
+    return pods(pod ->
+        pod.editMetadata()
+            .addToAnnotations("openservicemesh.io/inbound-port-exclusion-list", ports)
+            .endMetadata());
   }
 
   private static UnaryOperator<StatefulSet> pods(Consumer<PodTemplateSpecBuilder> change) {

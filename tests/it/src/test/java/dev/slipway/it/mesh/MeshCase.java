@@ -275,12 +275,11 @@ enum MeshCase {
   }
 
   private static Sentence withMonitoring(Sentence meshed) {
-    return meshed.monitoring(
-        m ->
-            m.agent(AGENT)
-                .consumerLag()
-                .prometheus(p -> p.readBy("grafana", "dashboards"))
-                .scrapedBy("prometheus", "monitoring"));
+    return meshed.monitoring(m ->
+        m.agent(AGENT)
+            .consumerLag()
+            .prometheus(p -> p.readBy("grafana", "dashboards"))
+            .scrapedBy("prometheus", "monitoring"));
   }
 
   private static Sentence withExposedPrometheus(Sentence meshed) {

@@ -56,12 +56,11 @@ class MeshConfigApiServerTest {
         cluster("managing").zookeeper(1).kafka(1).mesh(OSM.managingMeshConfig()).build();
     KubernetesTarget target =
         KubernetesTarget.of(API.client())
-            .progress(
-                event -> {
-                  if (event.phase().equals("apply")) {
-                    throw new IllegalCallerException("no pod would start");
-                  }
-                });
+            .progress(event -> {
+              if (event.phase().equals("apply")) {
+                throw new IllegalCallerException("no pod would start");
+              }
+            });
 
     assertThatThrownBy(() -> target.deploy(spec))
         .isInstanceOf(MeshException.class)

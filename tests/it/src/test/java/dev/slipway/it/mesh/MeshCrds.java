@@ -47,10 +47,8 @@ public final class MeshCrds {
   private static boolean isEstablished(CustomResourceDefinition definition) {
     return definition.getStatus() != null
         && definition.getStatus().getConditions().stream()
-            .anyMatch(
-                condition ->
-                    condition.getType().equals("Established")
-                        && condition.getStatus().equals("True"));
+            .anyMatch(condition ->
+                condition.getType().equals("Established") && condition.getStatus().equals("True"));
   }
 
   private static void requireStableApiServer(VersionInfo version) {

@@ -161,21 +161,20 @@ class MeshInvariantsTest {
   void labelsEveryObject(MeshCase meshCase) {
     assertThat(meshCase.manifests().objects())
         .isNotEmpty()
-        .allSatisfy(
-            object ->
-                assertThat(object.getMetadata().getLabels())
-                    .containsEntry(
-                        object.getMetadata().getLabels().containsKey(Labels.ALIAS_OF)
-                            ? Labels.ALIAS_OF
-                            : Labels.CLUSTER,
-                        meshCase.spec().name())
-                    .containsKeys(
-                        Labels.NAME,
-                        Labels.INSTANCE,
-                        Labels.COMPONENT,
-                        Labels.PART_OF,
-                        Labels.MANAGED_BY,
-                        Labels.VERSION));
+        .allSatisfy(object ->
+            assertThat(object.getMetadata().getLabels())
+                .containsEntry(
+                    object.getMetadata().getLabels().containsKey(Labels.ALIAS_OF)
+                        ? Labels.ALIAS_OF
+                        : Labels.CLUSTER,
+                    meshCase.spec().name())
+                .containsKeys(
+                    Labels.NAME,
+                    Labels.INSTANCE,
+                    Labels.COMPONENT,
+                    Labels.PART_OF,
+                    Labels.MANAGED_BY,
+                    Labels.VERSION));
   }
 
   @ParameterizedTest
@@ -197,13 +196,12 @@ class MeshInvariantsTest {
     for (JsonNode workload : evaluator.workloads()) {
       PolicyEvaluator.ports(workload).stream()
           .filter(port -> evaluator.acceptsPlaintext(workload, port))
-          .map(
-              port ->
-                  PolicyEvaluator.namespace(workload)
-                      + "/"
-                      + PolicyEvaluator.account(workload)
-                      + ":"
-                      + port)
+          .map(port ->
+              PolicyEvaluator.namespace(workload)
+                  + "/"
+                  + PolicyEvaluator.account(workload)
+                  + ":"
+                  + port)
           .forEach(permissive::add);
     }
 
@@ -272,11 +270,10 @@ class MeshInvariantsTest {
       for (int port : ports(workload)) {
         for (Caller caller : callers(meshCase)) {
           if (meshCase.plan().traffic().stream()
-              .anyMatch(
-                  edge ->
-                      isTo(edge, workload, port)
-                          && isFrom(edge, caller)
-                          && allowsEgress(meshCase, caller, workload))) {
+              .anyMatch(edge ->
+                  isTo(edge, workload, port)
+                      && isFrom(edge, caller)
+                      && allowsEgress(meshCase, caller, workload))) {
             expected.put(row(caller, workload, port), 1);
           }
         }
@@ -318,11 +315,10 @@ class MeshInvariantsTest {
     return !restricted
         || !node
         || meshCase.plan().traffic().stream()
-            .anyMatch(
-                edge ->
-                    !(edge.from() instanceof Party.Outsiders)
-                        && isFrom(edge, caller)
-                        && isTo(edge, workload, edge.port()));
+            .anyMatch(edge ->
+                !(edge.from() instanceof Party.Outsiders)
+                    && isFrom(edge, caller)
+                    && isTo(edge, workload, edge.port()));
   }
 
   private static Caller caller(ServiceAccount account) {

@@ -97,14 +97,13 @@ class MeshLabelsTest {
     assertThat(MeshCase.ISTIO_EXISTING_NAMESPACE.manifests().objects())
         .filteredOn(object -> object.getMetadata().getName().equals("orders-deny-all"))
         .singleElement()
-        .satisfies(
-            deny ->
-                assertThat(
-                        ((io.fabric8.istio.api.security.v1.AuthorizationPolicy) deny)
-                            .getSpec()
-                            .getSelector()
-                            .getMatchLabels())
-                    .isEqualTo(Map.of(Labels.CLUSTER, "orders")));
+        .satisfies(deny ->
+            assertThat(
+                    ((io.fabric8.istio.api.security.v1.AuthorizationPolicy) deny)
+                        .getSpec()
+                        .getSelector()
+                        .getMatchLabels())
+                .isEqualTo(Map.of(Labels.CLUSTER, "orders")));
     assertThat(MeshCase.ISTIO_EXISTING_NAMESPACE.manifests().objects())
         .noneMatch(object -> object.getMetadata().getName().equals("orders-strict"));
   }
@@ -128,10 +127,9 @@ class MeshLabelsTest {
     assertThat(objects)
         .filteredOn(object -> object.getKind().equals("PeerAuthentication"))
         .hasSize(3)
-        .allSatisfy(
-            object ->
-                assertThat(((PeerAuthentication) object).getSpec().getMtls().getMode())
-                    .isEqualTo(PeerAuthenticationMutualTLSMode.PERMISSIVE));
+        .allSatisfy(object ->
+            assertThat(((PeerAuthentication) object).getSpec().getMtls().getMode())
+                .isEqualTo(PeerAuthenticationMutualTLSMode.PERMISSIVE));
     assertThat(objects).noneMatch(object -> object.getKind().equals("AuthorizationPolicy"));
     assertThat(whileJoining(MeshCase.ISTIO_EXISTING_NAMESPACE))
         .isNotEmpty()

@@ -31,11 +31,10 @@ class MeshProblemsTest {
   @Test
   void describesCauseAndFix() throws IOException {
     assertThat(sections())
-        .allSatisfy(
-            (title, text) -> {
-              assertThat(text).as(title).contains("**Why.**", "**Fix.**", "](https://");
-              assertThat(text.split("\\s+", -1)).as(title).hasSizeGreaterThan(70);
-            });
+        .allSatisfy((title, text) -> {
+          assertThat(text).as(title).contains("**Why.**", "**Fix.**", "](https://");
+          assertThat(text.split("\\s+", -1)).as(title).hasSizeGreaterThan(70);
+        });
   }
 
   @Test
@@ -47,15 +46,14 @@ class MeshProblemsTest {
             .collect(Collectors.toSet());
 
     sections()
-        .forEach(
-            (title, text) -> {
-              String[] parts = text.split("```(text)?\n", -1);
-              assertThat(parts).as(title).hasSize(3);
-              assertThat(parts[1]).startsWith("[" + title.substring(0, 8) + "]");
-              if (title.startsWith("MESH-0")) {
-                assertThat(reported).as(title).contains(parts[1].stripTrailing());
-              }
-            });
+        .forEach((title, text) -> {
+          String[] parts = text.split("```(text)?\n", -1);
+          assertThat(parts).as(title).hasSize(3);
+          assertThat(parts[1]).startsWith("[" + title.substring(0, 8) + "]");
+          if (title.startsWith("MESH-0")) {
+            assertThat(reported).as(title).contains(parts[1].stripTrailing());
+          }
+        });
   }
 
   private static Map<String, String> sections() throws IOException {

@@ -64,11 +64,8 @@ final class PolicyEvaluator {
     Set<Integer> ports = new HashSet<>();
     workload
         .at("/spec/template/spec/containers")
-        .forEach(
-            container ->
-                container
-                    .at("/ports")
-                    .forEach(port -> ports.add(port.at("/containerPort").asInt())));
+        .forEach(container ->
+            container.at("/ports").forEach(port -> ports.add(port.at("/containerPort").asInt())));
     return ports;
   }
 
@@ -98,21 +95,16 @@ final class PolicyEvaluator {
     }
     return kind("TrafficTarget")
         .filter(this::isValid)
-        .filter(
-            target ->
-                target.at("/spec/destination/name").asText().equals(account(workload))
-                    && target
-                        .at("/spec/destination/namespace")
-                        .asText()
-                        .equals(namespace(workload)))
-        .filter(
-            target ->
-                target.at("/spec/sources").isEmpty()
-                    || any(
-                        target.at("/spec/sources"),
-                        source ->
-                            source.at("/name").asText().equals(caller.account)
-                                && source.at("/namespace").asText().equals(caller.namespace)))
+        .filter(target ->
+            target.at("/spec/destination/name").asText().equals(account(workload))
+                && target.at("/spec/destination/namespace").asText().equals(namespace(workload)))
+        .filter(target ->
+            target.at("/spec/sources").isEmpty()
+                || any(
+                    target.at("/spec/sources"),
+                    source ->
+                        source.at("/name").asText().equals(caller.account)
+                            && source.at("/namespace").asText().equals(caller.namespace)))
         .filter(target -> routed(target).isEmpty() || routed(target).contains(port))
         .map(PolicyEvaluator::name)
         .toList();
@@ -132,10 +124,9 @@ final class PolicyEvaluator {
     return namespace(target).equals(target.at("/spec/destination/namespace").asText())
         && !target.at("/spec/rules").isEmpty()
         && stream(target.at("/spec/rules"))
-            .allMatch(
-                rule ->
-                    Set.of("TCPRoute", "HTTPRouteGroup").contains(rule.at("/kind").asText())
-                        && route(target, rule).isPresent());
+            .allMatch(rule ->
+                Set.of("TCPRoute", "HTTPRouteGroup").contains(rule.at("/kind").asText())
+                    && route(target, rule).isPresent());
   }
 
   private Optional<JsonNode> route(JsonNode target, JsonNode rule) {
@@ -149,14 +140,10 @@ final class PolicyEvaluator {
     List<Integer> ports = new ArrayList<>();
     target
         .at("/spec/rules")
-        .forEach(
-            rule ->
-                route(target, rule)
-                    .ifPresent(
-                        route ->
-                            route
-                                .at("/spec/matches/ports")
-                                .forEach(port -> ports.add(port.asInt()))));
+        .forEach(rule ->
+            route(target, rule)
+                .ifPresent(route ->
+                    route.at("/spec/matches/ports").forEach(port -> ports.add(port.asInt()))));
     return ports;
   }
 

@@ -15,13 +15,12 @@ record Part(String name, List<String> runs, String groups, List<String> patterns
   static List<Part> parse(String text) {
     return Stream.of(text.replaceAll("(?m)^#.*", "").strip().split("\\n(?=[a-z])"))
         .map(part -> List.of(part.strip().split("\\s+")))
-        .map(
-            words ->
-                new Part(
-                    words.get(0),
-                    List.of(words.get(1).split(",")),
-                    words.get(3),
-                    words.subList(5, words.size())))
+        .map(words ->
+            new Part(
+                words.get(0),
+                List.of(words.get(1).split(",")),
+                words.get(3),
+                words.subList(5, words.size())))
         .toList();
   }
 

@@ -72,9 +72,8 @@ class PartsTest {
   void hasNoPatternWithoutTests() {
     for (Part part : parts) {
       assertThat(part.patterns())
-          .filteredOn(
-              pattern ->
-                  tests.stream().noneMatch(part.withPatterns(pattern.replace("!", "")).selection()))
+          .filteredOn(pattern ->
+              tests.stream().noneMatch(part.withPatterns(pattern.replace("!", "")).selection()))
           .as("Patterns of the part %s in .ci/parts that match none of its tests", part.name())
           .isEmpty();
     }
@@ -140,12 +139,11 @@ class PartsTest {
     List<Predicate<DiscoveredMethod>> named = selections(parts, "named");
     return tests.stream()
         .filter(test -> count(release, test) == 0)
-        .filter(
-            test ->
-                !(test.has(Soak.class)
-                        || test.tags().contains("strimzi")
-                        || test.tags().contains("osm"))
-                    || count(named, test) == 0)
+        .filter(test ->
+            !(test.has(Soak.class)
+                    || test.tags().contains("strimzi")
+                    || test.tags().contains("osm"))
+                || count(named, test) == 0)
         .toList();
   }
 

@@ -208,12 +208,11 @@ class AccessTest {
             security.listener(
                 "client",
                 listener ->
-                    listener.oauth(
-                        provider ->
-                            provider
-                                .issuer("https://login.example.com")
-                                .signingKeys("https://login.example.com/keys")
-                                .audience("kafka"))));
+                    listener.oauth(provider ->
+                        provider
+                            .issuer("https://login.example.com")
+                            .signingKeys("https://login.example.com/keys")
+                            .audience("kafka"))));
   }
 
   @ParameterizedTest

@@ -64,17 +64,13 @@ class CompanyPlansTest {
             "listener.security.protocol.map",
             "CLIENT:PLAINTEXT,INTERNAL:SSL,TLS:SSL,CONTROLLER:SSL");
     assertThat(plan.notes())
-        .anyMatch(
-            note ->
-                note.contains("the listener client or tls may read, write and delete all topics"));
+        .anyMatch(note ->
+            note.contains("the listener client or tls may read, write and delete all topics"));
     assertThat(KubernetesResources.manifests(PAIR, "1.34").objects())
-        .filteredOn(
-            object ->
-                object instanceof Service && object.getMetadata().getName().endsWith("-bootstrap"))
-        .flatMap(
-            service ->
-                ((Service) service)
-                    .getSpec().getPorts().stream().map(ServicePort::getPort).toList())
+        .filteredOn(object ->
+            object instanceof Service && object.getMetadata().getName().endsWith("-bootstrap"))
+        .flatMap(service ->
+            ((Service) service).getSpec().getPorts().stream().map(ServicePort::getPort).toList())
         .containsExactly(9092, 9093);
   }
 
@@ -94,11 +90,8 @@ class CompanyPlansTest {
   void keepsCertificatesOfClientsWhenUsersAreRequiredInMesh() {
     ClusterSpec open = cluster(PLAIN).mesh(istio()).encrypted().build();
 
-    assertThatThrownBy(
-            () ->
-                risks(
-                    open,
-                    cluster(open).secured(security -> security.allowAnonymous(false)).build()))
+    assertThatThrownBy(() ->
+            risks(open, cluster(open).secured(security -> security.allowAnonymous(false)).build()))
         .hasMessageContaining("would change from SSL to SASL_PLAINTEXT");
   }
 
@@ -108,35 +101,34 @@ class CompanyPlansTest {
         SpecJson.create()
             .read(
                 """
-        apiVersion: slipway.dev/v1
-        spec:
-          name: orders
-          quorum: {kind: kraft, controllers: 3}
-          kafka: {brokers: 3}
-          listeners:
-            - {name: corp, port: 9093}
-            - name: sso
-          security:
-            allowAnonymous: true
-            listeners:
-              - {name: corp, clientCa: company-ca}
-              - name: sso
-                oauth: {issuer: "https://login.example.com", signingKeys: "https://login.example.com/keys", audience: kafka}
-            users:
-              - {name: billing, subject: "CN=billing"}
-          monitoring: {rulesConfigMap: rules}
-        """);
+                apiVersion: slipway.dev/v1
+                spec:
+                  name: orders
+                  quorum: {kind: kraft, controllers: 3}
+                  kafka: {brokers: 3}
+                  listeners:
+                    - {name: corp, port: 9093}
+                    - name: sso
+                  security:
+                    allowAnonymous: true
+                    listeners:
+                      - {name: corp, clientCa: company-ca}
+                      - name: sso
+                        oauth: {issuer: "https://login.example.com", signingKeys: "https://login.example.com/keys", audience: kafka}
+                    users:
+                      - {name: billing, subject: "CN=billing"}
+                  monitoring: {rulesConfigMap: rules}
+                """);
 
     assertThat(spec)
         .isEqualTo(
             cluster(PLAIN)
                 .listener("corp", 9093)
                 .listener(listener -> listener.name("sso"))
-                .encrypted(
-                    tls ->
-                        tls.listener("corp", listener -> listener.clientCa("company-ca"))
-                            .listener("sso", listener -> listener.oauth(PROVIDER))
-                            .user("billing", user -> user.subject("CN=billing")))
+                .encrypted(tls ->
+                    tls.listener("corp", listener -> listener.clientCa("company-ca"))
+                        .listener("sso", listener -> listener.oauth(PROVIDER))
+                        .user("billing", user -> user.subject("CN=billing")))
                 .monitoring(monitoring -> monitoring.rulesConfigMap("rules"))
                 .build())
         .isEqualTo(SpecJson.create().read(SpecJson.create().write(spec)));
@@ -165,11 +157,10 @@ class CompanyPlansTest {
         .filteredOn(NetworkPolicy.class::isInstance)
         .flatMap(policy -> ((NetworkPolicy) policy).getSpec().getIngress())
         .allSatisfy(rule -> assertThat(rule.getFrom()).isNotEmpty())
-        .anySatisfy(
-            rule ->
-                assertThat(rule.getPorts())
-                    .extracting(port -> port.getPort().getIntVal())
-                    .containsExactly(9092, 9095));
+        .anySatisfy(rule ->
+            assertThat(rule.getPorts())
+                .extracting(port -> port.getPort().getIntVal())
+                .containsExactly(9092, 9095));
   }
 
   @Test
@@ -207,9 +198,8 @@ class CompanyPlansTest {
             risks(
                 secured,
                 cluster(secured)
-                    .secured(
-                        security ->
-                            security.listener("client", listener -> listener.clientCa("ca")))
+                    .secured(security ->
+                        security.listener("client", listener -> listener.clientCa("ca")))
                     .build()))
         .contains("OTHER_PROTOCOL", "WIDER_ACCESS");
   }
@@ -325,9 +315,8 @@ class CompanyPlansTest {
     ClusterSpec measured = cluster(PLAIN).monitoring(monitoring -> {}).build();
     ClusterSpec withRules =
         cluster(measured)
-            .monitoring(
-                monitoring ->
-                    monitoring.rules("lowercaseOutputName: true\nrules: [{pattern: \"a\\nb\"}]"))
+            .monitoring(monitoring ->
+                monitoring.rules("lowercaseOutputName: true\nrules: [{pattern: \"a\\nb\"}]"))
             .build();
 
     assertThat(KubernetesResources.manifests(withRules, "1.34").objects())

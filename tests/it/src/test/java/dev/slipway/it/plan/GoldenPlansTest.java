@@ -127,32 +127,29 @@ class GoldenPlansTest {
 
   private static ClusterSpec allNodeSettings() {
     return cluster("orders")
-        .zookeeper(
-            z ->
-                z.servers(5)
-                    .storage(persistent("10Gi", "fast"))
-                    .resources(r -> r.heap("512Mi").memory("1Gi").cpu("500m"))
-                    .setting("maxClientCnxns", "120")
-                    .setting("ssl.keyStore.password", "swordfish"))
-        .kafka(
-            k ->
-                k.brokers(4)
-                    .version("3.8.1")
-                    .storage(persistent("100Gi", "fast"))
-                    .resources(r -> r.heap("4Gi").memory("16Gi").cpu("2"))
-                    .placement(
-                        p ->
-                            p.nodeSelector("disk", "ssd")
-                                .antiAffinity(AntiAffinity.REQUIRED)
-                                .spread(SpreadSpec.overZones(3))
-                                .toleration(Toleration.of("dedicated", "kafka")))
-                    .pod(p -> p.label("team", "data").environment("TZ", "UTC"))
-                    .setting("num.io.threads", "16")
-                    .setting("num.io.thread", "16")
-                    .setting("listener.name.client.plain.sasl.jaas.config", "swordfish")
-                    .topic(
-                        "orders.created",
-                        t -> t.partitions(12).replicas(3).setting("retention.ms", "604800000")))
+        .zookeeper(z ->
+            z.servers(5)
+                .storage(persistent("10Gi", "fast"))
+                .resources(r -> r.heap("512Mi").memory("1Gi").cpu("500m"))
+                .setting("maxClientCnxns", "120")
+                .setting("ssl.keyStore.password", "swordfish"))
+        .kafka(k ->
+            k.brokers(4)
+                .version("3.8.1")
+                .storage(persistent("100Gi", "fast"))
+                .resources(r -> r.heap("4Gi").memory("16Gi").cpu("2"))
+                .placement(p ->
+                    p.nodeSelector("disk", "ssd")
+                        .antiAffinity(AntiAffinity.REQUIRED)
+                        .spread(SpreadSpec.overZones(3))
+                        .toleration(Toleration.of("dedicated", "kafka")))
+                .pod(p -> p.label("team", "data").environment("TZ", "UTC"))
+                .setting("num.io.threads", "16")
+                .setting("num.io.thread", "16")
+                .setting("listener.name.client.plain.sasl.jaas.config", "swordfish")
+                .topic(
+                    "orders.created",
+                    t -> t.partitions(12).replicas(3).setting("retention.ms", "604800000")))
         .label("example.com/owner", "data")
         .build();
   }

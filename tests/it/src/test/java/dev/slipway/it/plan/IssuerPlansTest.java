@@ -52,12 +52,11 @@ class IssuerPlansTest {
           parts[0],
           listener -> {
             if (kind == Authentication.OAUTH) {
-              listener.oauth(
-                  provider ->
-                      provider
-                          .issuer(parts[1])
-                          .signingKeys("https://example.com/keys")
-                          .audience("kafka"));
+              listener.oauth(provider ->
+                  provider
+                      .issuer(parts[1])
+                      .signingKeys("https://example.com/keys")
+                      .audience("kafka"));
             } else {
               listener.clientCa(parts[1]);
             }
@@ -102,10 +101,9 @@ class IssuerPlansTest {
 
   private static List<String> problems(ClusterSpec spec, KubernetesFacts facts) {
     return Planner.problems(spec, facts).stream()
-        .filter(
-            problem ->
-                problem.severity() == Severity.ERROR
-                    || problem.code() == ProblemCode.ISSUERS_SHARE_USERS)
+        .filter(problem ->
+            problem.severity() == Severity.ERROR
+                || problem.code() == ProblemCode.ISSUERS_SHARE_USERS)
         .map(problem -> problem.severity() + " " + problem.place() + ": " + problem.fix())
         .toList();
   }
@@ -199,17 +197,17 @@ class IssuerPlansTest {
       delimiter = '|',
       textBlock =
           """
-      ann bob=partner | a=company b=partner c=third | ann bob=partner |
-      ann bob=partner | a=company                   | ann             |
-      ann bob=partner | a=renamed b=partner         | ann bob=partner |
-      ann bob=partner | a=company b=renamed         | ann bob=renamed |
-      bob=partner     | b=partner                   | bob             |
-      ann bob=partner | b=partner a=company         | ann bob=partner | name a listener of company first
-      ann             | c=third a=company b=partner | ann             | name a listener of company first
-      ann bob=partner | b=partner                   | ann bob         | first remove the users of company
-      ann=company     | b=partner                   | ''              | first remove the users of company
-      ann             | a=company b=partner         | ann=third       | use the
-      """)
+          ann bob=partner | a=company b=partner c=third | ann bob=partner |
+          ann bob=partner | a=company                   | ann             |
+          ann bob=partner | a=renamed b=partner         | ann bob=partner |
+          ann bob=partner | a=company b=renamed         | ann bob=renamed |
+          bob=partner     | b=partner                   | bob             |
+          ann bob=partner | b=partner a=company         | ann bob=partner | name a listener of company first
+          ann             | c=third a=company b=partner | ann             | name a listener of company first
+          ann bob=partner | b=partner                   | ann bob         | first remove the users of company
+          ann=company     | b=partner                   | ''              | first remove the users of company
+          ann             | a=company b=partner         | ann=third       | use the
+          """)
   void refusesChangeThatPassesUsersToAnotherIssuer(
       String formerUsers, String issuers, String users, @Nullable String fix) {
     for (Authentication kind : List.of(Authentication.OAUTH, Authentication.EXTERNAL_TLS)) {

@@ -26,18 +26,17 @@ class KafkaDefectsTest {
   void writesRetentionInMillisecondsWhereKafkaWouldForgetIt(
       String version, String name, String value, String line) {
     assertThat(plan(version, name, value).brokers())
-        .allSatisfy(
-            broker ->
-                assertThat(
-                        broker
-                            .config()
-                            .whenKnown()
-                            .orElseThrow()
-                            .render()
-                            .lines()
-                            .filter(one -> one.startsWith("log.retention.ms="))
-                            .collect(Collectors.joining()))
-                    .isEqualTo(line));
+        .allSatisfy(broker ->
+            assertThat(
+                    broker
+                        .config()
+                        .whenKnown()
+                        .orElseThrow()
+                        .render()
+                        .lines()
+                        .filter(one -> one.startsWith("log.retention.ms="))
+                        .collect(Collectors.joining()))
+                .isEqualTo(line));
   }
 
   @ParameterizedTest

@@ -156,10 +156,9 @@ class LayoutPlansTest {
     ClusterSpec deployed = cluster().zookeeper(3).kafka(3).build();
     ClusterSpec stated =
         cluster(deployed)
-            .kafka(
-                kafka ->
-                    kafka.layout(
-                        layout -> layout.firstId(0).dataFolder("logs").clientListener("CLIENT")))
+            .kafka(kafka ->
+                kafka.layout(
+                    layout -> layout.firstId(0).dataFolder("logs").clientListener("CLIENT")))
             .build();
 
     assertThat(Planner.problems(stated, ThreeKubernetesNodes.facts().deployed(deployed).build()))
@@ -186,22 +185,18 @@ class LayoutPlansTest {
                 cluster()
                     .kraft(3)
                     .kafka(3)
-                    .secured(
-                        security ->
-                            security
-                                .user("billing", user -> user.requestPercentage(5))
-                                .quota(
-                                    quota -> quota.user("billing").limit("request_percentage", "7"))
-                                .quota(
-                                    quota ->
-                                        quota
-                                            .clientId("till")
-                                            .limit("producer_byte_rate", "1Mi")
-                                            .limit("byte_rate", "1"))
-                                .quota(quota -> quota.ip("192.0.2.1").clientId("till"))
-                                .quota(
-                                    quota ->
-                                        quota.ip("till").limit("connection_creation_rate", "1")))))
+                    .secured(security ->
+                        security
+                            .user("billing", user -> user.requestPercentage(5))
+                            .quota(quota -> quota.user("billing").limit("request_percentage", "7"))
+                            .quota(quota ->
+                                quota
+                                    .clientId("till")
+                                    .limit("producer_byte_rate", "1Mi")
+                                    .limit("byte_rate", "1"))
+                            .quota(quota -> quota.ip("192.0.2.1").clientId("till"))
+                            .quota(
+                                quota -> quota.ip("till").limit("connection_creation_rate", "1")))))
         .extracting(Problem::value)
         .containsOnly(
             "request_percentage", "1Mi", "byte_rate", "ip till", "client-id till, ip 192.0.2.1");
@@ -212,13 +207,12 @@ class LayoutPlansTest {
     ClusterSpec original =
         cluster()
             .kraft(3)
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(5)
-                        .setting("default.replication.factor", "1")
-                        .setting("min.insync.replicas", "2")
-                        .topic("orders", topic -> topic.replicas(5)))
+            .kafka(kafka ->
+                kafka
+                    .brokers(5)
+                    .setting("default.replication.factor", "1")
+                    .setting("min.insync.replicas", "2")
+                    .topic("orders", topic -> topic.replicas(5)))
             .build();
 
     KafkaSpec twin = Twin.of(original).spec().kafka();
@@ -234,11 +228,10 @@ class LayoutPlansTest {
             errors(
                 cluster()
                     .kraft()
-                    .kafka(
-                        kafka ->
-                            kafka
-                                .brokers(3)
-                                .layout(layout -> layout.port(Use.CONTROLLER, "controller", 9094)))
+                    .kafka(kafka ->
+                        kafka
+                            .brokers(3)
+                            .layout(layout -> layout.port(Use.CONTROLLER, "controller", 9094)))
                     .expose(nodePortPerBroker())))
         .singleElement()
         .asString()

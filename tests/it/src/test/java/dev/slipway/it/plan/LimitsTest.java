@@ -24,13 +24,12 @@ class LimitsTest {
   void refusesDocumentBeforeItBuildsItsTree() {
     String topics = "{\"name\":\"a\"},".repeat(1_000_000);
 
-    assertThatThrownBy(
-            () ->
-                SpecJson.create()
-                    .read(
-                        "{\"apiVersion\":\"slipway.dev/v1\",\"spec\":{\"kafka\":{\"topics\":["
-                            + topics
-                            + "{}]}}}"))
+    assertThatThrownBy(() ->
+            SpecJson.create()
+                .read(
+                    "{\"apiVersion\":\"slipway.dev/v1\",\"spec\":{\"kafka\":{\"topics\":["
+                        + topics
+                        + "{}]}}}"))
         .hasMessageContaining("at most 1500000 names, values and brackets");
   }
 
@@ -39,11 +38,10 @@ class LimitsTest {
     ClusterSpec spec =
         cluster()
             .zookeeper(1)
-            .kafka(
-                kafka -> {
-                  kafka.brokers(1);
-                  IntStream.range(0, 2_000).forEach(number -> kafka.topic("no name " + number));
-                })
+            .kafka(kafka -> {
+              kafka.brokers(1);
+              IntStream.range(0, 2_000).forEach(number -> kafka.topic("no name " + number));
+            })
             .build();
 
     assertThatThrownBy(() -> Planner.plan(spec, KubernetesFacts.builder().build()))

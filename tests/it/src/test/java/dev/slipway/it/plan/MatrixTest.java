@@ -70,130 +70,120 @@ class MatrixTest {
 
   @Test
   void assignsUniquePorts() {
-    forEachPlan(
-        (cell, plan) -> {
-          for (WorkloadPlan workload : plan.workloads()) {
-            assertThat(workload.ports()).isNotEmpty();
-            assertThat(workload.ports()).extracting(PortPlan::number).doesNotHaveDuplicates();
-            assertThat(workload.ports()).extracting(PortPlan::name).doesNotHaveDuplicates();
-          }
-          if (cell.exposure().hasNodePorts()) {
-            assertThat(external(plan).map(known -> known.endpoint().port()))
-                .hasSize(cell.brokers().count * cell.exposure().listeners().size())
-                .doesNotHaveDuplicates()
-                .allMatch(port -> port >= 30_000 && port <= 32_767);
-          }
-        });
+    forEachPlan((cell, plan) -> {
+      for (WorkloadPlan workload : plan.workloads()) {
+        assertThat(workload.ports()).isNotEmpty();
+        assertThat(workload.ports()).extracting(PortPlan::number).doesNotHaveDuplicates();
+        assertThat(workload.ports()).extracting(PortPlan::name).doesNotHaveDuplicates();
+      }
+      if (cell.exposure().hasNodePorts()) {
+        assertThat(external(plan).map(known -> known.endpoint().port()))
+            .hasSize(cell.brokers().count * cell.exposure().listeners().size())
+            .doesNotHaveDuplicates()
+            .allMatch(port -> port >= 30_000 && port <= 32_767);
+      }
+    });
   }
 
   @Test
   void advertisesEveryListener() {
-    forEachPlan(
-        (cell, plan) -> {
-          assertThat(plan.complete()).isTrue();
-          List<Object> advertised = new ArrayList<>();
-          for (BrokerPlan broker : plan.brokers()) {
-            assertThat(broker.listeners())
-                .extracting(ListenerEndpoints::listener)
-                .containsExactlyElementsOf(
-                    plan.listeners().stream().map(ListenerPlan::kafkaName).toList());
-            broker
-                .listeners()
-                .forEach(
-                    endpoints -> endpoints.advertised().whenKnown().ifPresent(advertised::add));
-            assertThat(broker.config().value("advertised.listeners"))
-                .hasValue(
-                    String.join(
-                        ",",
-                        broker.listeners().stream()
-                            .filter(at -> !at.advertised().comesLater())
-                            .map(
-                                at ->
-                                    at.listener() + "://" + at.advertised().setting().orElseThrow())
-                            .toList()));
-          }
-          assertThat(advertised).doesNotHaveDuplicates();
-          assertThat(plan.listeners()).hasSize(2 + cell.exposure().listeners().size());
-        });
+    forEachPlan((cell, plan) -> {
+      assertThat(plan.complete()).isTrue();
+      List<Object> advertised = new ArrayList<>();
+      for (BrokerPlan broker : plan.brokers()) {
+        assertThat(broker.listeners())
+            .extracting(ListenerEndpoints::listener)
+            .containsExactlyElementsOf(
+                plan.listeners().stream().map(ListenerPlan::kafkaName).toList());
+        broker
+            .listeners()
+            .forEach(endpoints -> endpoints.advertised().whenKnown().ifPresent(advertised::add));
+        assertThat(broker.config().value("advertised.listeners"))
+            .hasValue(
+                String.join(
+                    ",",
+                    broker.listeners().stream()
+                        .filter(at -> !at.advertised().comesLater())
+                        .map(at -> at.listener() + "://" + at.advertised().setting().orElseThrow())
+                        .toList()));
+      }
+      assertThat(advertised).doesNotHaveDuplicates();
+      assertThat(plan.listeners()).hasSize(2 + cell.exposure().listeners().size());
+    });
   }
 
   @Test
   void limitsReplicasToBrokers() {
-    forEachPlan(
-        (cell, plan) -> {
-          for (BrokerPlan broker : plan.brokers()) {
-            int replicas = number(broker, "default.replication.factor");
-            assertThat(replicas).isBetween(1, cell.brokers().count);
-            assertThat(number(broker, "offsets.topic.replication.factor")).isEqualTo(replicas);
-            assertThat(number(broker, "transaction.state.log.replication.factor"))
-                .isEqualTo(replicas);
-            assertThat(number(broker, "min.insync.replicas"))
-                .isEqualTo(number(broker, "transaction.state.log.min.isr"))
-                .isBetween(1, Math.max(1, replicas - 1));
-          }
-        });
+    forEachPlan((cell, plan) -> {
+      for (BrokerPlan broker : plan.brokers()) {
+        int replicas = number(broker, "default.replication.factor");
+        assertThat(replicas).isBetween(1, cell.brokers().count);
+        assertThat(number(broker, "offsets.topic.replication.factor")).isEqualTo(replicas);
+        assertThat(number(broker, "transaction.state.log.replication.factor")).isEqualTo(replicas);
+        assertThat(number(broker, "min.insync.replicas"))
+            .isEqualTo(number(broker, "transaction.state.log.min.isr"))
+            .isBetween(1, Math.max(1, replicas - 1));
+      }
+    });
   }
 
   @Test
   void followsMeshRules() {
-    forEachPlan(
-        (cell, plan) -> {
-          assertThat(plan.mesh().isPresent()).isEqualTo(cell.mesh() != Mesh.NONE);
-          if (plan.mesh().isEmpty()) {
-            return;
-          }
-          MeshPlan mesh = plan.mesh().get();
-          List<Integer> external =
-              plan.listeners().stream()
-                  .filter(listener -> listener.exposure().isPresent())
-                  .filter(listener -> cell.exposure() != Exposure.PORT_FORWARD)
-                  .map(ListenerPlan::port)
-                  .toList();
-          boolean excluded = mesh.rules().outsiders() == MeshRules.Outsiders.PORT_EXCLUDED;
-          assertThat(mesh.excludedPorts()).isEqualTo(excluded ? external : List.of());
-          assertThat(mesh.permissivePorts()).isEqualTo(excluded ? List.of() : external);
-          assertThat(plan.warnings().stream().filter(MatrixTest::isBypass)).hasSameSizeAs(external);
-          for (WorkloadPlan workload : plan.workloads()) {
-            assertThat(workload.ports())
-                .isNotEmpty()
-                .extracting(PortPlan::number)
-                .doesNotContainAnyElementsOf(mesh.rules().reservedPorts());
-            assertThat(workload.ports())
-                .extracting(PortPlan::name)
-                .allMatch(name -> name.matches("tcp-[a-z][a-z0-9-]{0,10}"));
-            assertThat(mesh.rules().reservedUid()).isNotEqualTo(workload.uid());
-          }
-          for (ServerPlan server : plan.servers()) {
-            assertThat(server.config().value("quorumListenOnAllIPs").isPresent())
-                .isEqualTo(mesh.rules().delivery() == MeshRules.Delivery.LOOPBACK);
-          }
-        });
+    forEachPlan((cell, plan) -> {
+      assertThat(plan.mesh().isPresent()).isEqualTo(cell.mesh() != Mesh.NONE);
+      if (plan.mesh().isEmpty()) {
+        return;
+      }
+      MeshPlan mesh = plan.mesh().get();
+      List<Integer> external =
+          plan.listeners().stream()
+              .filter(listener -> listener.exposure().isPresent())
+              .filter(listener -> cell.exposure() != Exposure.PORT_FORWARD)
+              .map(ListenerPlan::port)
+              .toList();
+      boolean excluded = mesh.rules().outsiders() == MeshRules.Outsiders.PORT_EXCLUDED;
+      assertThat(mesh.excludedPorts()).isEqualTo(excluded ? external : List.of());
+      assertThat(mesh.permissivePorts()).isEqualTo(excluded ? List.of() : external);
+      assertThat(plan.warnings().stream().filter(MatrixTest::isBypass)).hasSameSizeAs(external);
+      for (WorkloadPlan workload : plan.workloads()) {
+        assertThat(workload.ports())
+            .isNotEmpty()
+            .extracting(PortPlan::number)
+            .doesNotContainAnyElementsOf(mesh.rules().reservedPorts());
+        assertThat(workload.ports())
+            .extracting(PortPlan::name)
+            .allMatch(name -> name.matches("tcp-[a-z][a-z0-9-]{0,10}"));
+        assertThat(mesh.rules().reservedUid()).isNotEqualTo(workload.uid());
+      }
+      for (ServerPlan server : plan.servers()) {
+        assertThat(server.config().value("quorumListenOnAllIPs").isPresent())
+            .isEqualTo(mesh.rules().delivery() == MeshRules.Delivery.LOOPBACK);
+      }
+    });
   }
 
   @Test
   void createsValidUniqueNames() {
-    forEachPlan(
-        (cell, plan) -> {
-          List<String> names = new ArrayList<>();
-          for (WorkloadPlan workload : plan.workloads()) {
-            assertThat(workload.name()).hasSizeLessThanOrEqualTo(52);
-            names.addAll(List.of(workload.name(), workload.clientService()));
-          }
-          plan.listeners().forEach(listener -> names.addAll(listener.services()));
-          assertThat(names).doesNotHaveDuplicates();
-          plan.servers().forEach(server -> names.add(server.name()));
-          plan.brokers().forEach(broker -> names.add(broker.name()));
-          assertThat(names).allMatch(name -> name.matches("[a-z][-a-z0-9]{0,61}[a-z0-9]"));
-        });
+    forEachPlan((cell, plan) -> {
+      List<String> names = new ArrayList<>();
+      for (WorkloadPlan workload : plan.workloads()) {
+        assertThat(workload.name()).hasSizeLessThanOrEqualTo(52);
+        names.addAll(List.of(workload.name(), workload.clientService()));
+      }
+      plan.listeners().forEach(listener -> names.addAll(listener.services()));
+      assertThat(names).doesNotHaveDuplicates();
+      plan.servers().forEach(server -> names.add(server.name()));
+      plan.brokers().forEach(broker -> names.add(broker.name()));
+      assertThat(names).allMatch(name -> name.matches("[a-z][-a-z0-9]{0,61}[a-z0-9]"));
+    });
   }
 
   @Test
   void allowsOnlyNeededTraffic() {
-    forEachPlan(
-        (cell, plan) ->
-            assertThat(plan.traffic())
-                .extracting(TrafficEdge::toString)
-                .containsExactlyInAnyOrderElementsOf(expectedTraffic(cell)));
+    forEachPlan((cell, plan) ->
+        assertThat(plan.traffic())
+            .extracting(TrafficEdge::toString)
+            .containsExactlyInAnyOrderElementsOf(expectedTraffic(cell)));
   }
 
   /** Returns the expected traffic, derived from the combination instead of the plan. */
@@ -234,12 +224,11 @@ class MatrixTest {
 
   @Test
   void allowsTrafficOnlyToDeclaredPorts() {
-    forEachPlan(
-        (cell, plan) -> {
-          Set<Integer> ports = new HashSet<>(Set.of(2181, 2182));
-          plan.workloads().forEach(w -> w.ports().forEach(port -> ports.add(port.number())));
-          assertThat(plan.traffic()).extracting(TrafficEdge::port).isSubsetOf(ports);
-        });
+    forEachPlan((cell, plan) -> {
+      Set<Integer> ports = new HashSet<>(Set.of(2181, 2182));
+      plan.workloads().forEach(w -> w.ports().forEach(port -> ports.add(port.number())));
+      assertThat(plan.traffic()).extracting(TrafficEdge::port).isSubsetOf(ports);
+    });
   }
 
   @Test
@@ -261,45 +250,42 @@ class MatrixTest {
 
   @Test
   void describesEveryNodeListenerAndWarning() {
-    forEachPlan(
-        (cell, plan) -> {
-          String page = plan.describe();
-          Stream.of(
-                  plan.servers().stream().map(ServerPlan::name),
-                  plan.brokers().stream().map(BrokerPlan::name),
-                  plan.listeners().stream().map(listener -> "Listener " + listener.kafkaName()),
-                  plan.warnings().stream().map(warning -> "[" + warning.code().id() + "]"),
-                  plan.voters().stream().map(voter -> voter.door().toString()),
-                  plan.quorum().zookeeperConnect().stream()
-                      .map(connect -> connect.replaceFirst("[^/]*", "")),
-                  Stream.of(Matrix.NAME))
-              .flatMap(texts -> texts)
-              .forEach(text -> assertThat(page).contains(text));
-          assertThat(page.lines()).isNotEmpty().noneMatch(line -> line.endsWith(" "));
-        });
+    forEachPlan((cell, plan) -> {
+      String page = plan.describe();
+      Stream.of(
+              plan.servers().stream().map(ServerPlan::name),
+              plan.brokers().stream().map(BrokerPlan::name),
+              plan.listeners().stream().map(listener -> "Listener " + listener.kafkaName()),
+              plan.warnings().stream().map(warning -> "[" + warning.code().id() + "]"),
+              plan.voters().stream().map(voter -> voter.door().toString()),
+              plan.quorum().zookeeperConnect().stream()
+                  .map(connect -> connect.replaceFirst("[^/]*", "")),
+              Stream.of(Matrix.NAME))
+          .flatMap(texts -> texts)
+          .forEach(text -> assertThat(page).contains(text));
+      assertThat(page.lines()).isNotEmpty().noneMatch(line -> line.endsWith(" "));
+    });
   }
 
   @Test
   void numbersNodesFromTheirOrdinals() {
-    forEachPlan(
-        (cell, plan) -> {
-          for (int i = 0; i < plan.servers().size(); i++) {
-            assertThat(plan.servers().get(i).id()).isEqualTo(i + 1);
-            assertThat(plan.servers().get(i).name()).isEqualTo("orders-zookeeper-" + i);
-          }
-          for (int i = 0; i < plan.brokers().size(); i++) {
-            assertThat(plan.brokers().get(i).id()).isEqualTo(i);
-            assertThat(plan.brokers().get(i).name()).isEqualTo("orders-broker-" + i);
-          }
-          assertThat(plan.brokers()).hasSize(cell.brokers().count);
-          assertThat(plan.servers().isEmpty()).isNotEqualTo(cell.launchesZooKeeper());
-          assertThat(plan.voters().isEmpty()).isNotEqualTo(cell.servers().isKraft());
-          assertThat(plan.workload(NodeRole.ZOOKEEPER).isPresent())
-              .isEqualTo(cell.launchesZooKeeper());
-          assertThat(plan.workloads())
-              .hasSize(cell.servers().count == 0 ? 1 : 2)
-              .allMatch(workload -> workload.replicas() == workload.nodes().size());
-        });
+    forEachPlan((cell, plan) -> {
+      for (int i = 0; i < plan.servers().size(); i++) {
+        assertThat(plan.servers().get(i).id()).isEqualTo(i + 1);
+        assertThat(plan.servers().get(i).name()).isEqualTo("orders-zookeeper-" + i);
+      }
+      for (int i = 0; i < plan.brokers().size(); i++) {
+        assertThat(plan.brokers().get(i).id()).isEqualTo(i);
+        assertThat(plan.brokers().get(i).name()).isEqualTo("orders-broker-" + i);
+      }
+      assertThat(plan.brokers()).hasSize(cell.brokers().count);
+      assertThat(plan.servers().isEmpty()).isNotEqualTo(cell.launchesZooKeeper());
+      assertThat(plan.voters().isEmpty()).isNotEqualTo(cell.servers().isKraft());
+      assertThat(plan.workload(NodeRole.ZOOKEEPER).isPresent()).isEqualTo(cell.launchesZooKeeper());
+      assertThat(plan.workloads())
+          .hasSize(cell.servers().count == 0 ? 1 : 2)
+          .allMatch(workload -> workload.replicas() == workload.nodes().size());
+    });
   }
 
   private static boolean isBypass(Problem warning) {

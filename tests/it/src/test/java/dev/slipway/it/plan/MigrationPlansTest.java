@@ -48,13 +48,12 @@ class MigrationPlansTest {
   private static final ClusterSpec ZOOKEEPER =
       cluster("orders")
           .zookeeper(servers -> servers.servers(3).storage(persistent("1Gi")))
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(3)
-                      .storage(persistent("9Gi"))
-                      .setting("zookeeper.session.timeout.ms", "20000")
-                      .setting("inter.broker.protocol.version", "3.9"))
+          .kafka(kafka ->
+              kafka
+                  .brokers(3)
+                  .storage(persistent("9Gi"))
+                  .setting("zookeeper.session.timeout.ms", "20000")
+                  .setting("inter.broker.protocol.version", "3.9"))
           .mesh(istio())
           .monitoring(monitoring -> monitoring.prometheus(prometheus -> {}))
           .inNamespaces("zookeeper", "kafka")
@@ -112,14 +111,13 @@ class MigrationPlansTest {
     ClusterSpec running =
         cluster("orders")
             .zookeeper(servers -> servers.servers(3).storage(ephemeral()))
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(3)
-                        .storage(ephemeral())
-                        .version("3.9.1")
-                        .setting("alter.config.policy.class.name", "example.Policy")
-                        .setting("zookeeper.set.acl", "TRUE"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(3)
+                    .storage(ephemeral())
+                    .version("3.9.1")
+                    .setting("alter.config.policy.class.name", "example.Policy")
+                    .setting("zookeeper.set.acl", "TRUE"))
             .build();
     ClusterSpec wanted =
         cluster(running).kraft(3).kafka(kafka -> kafka.brokers(4)).label("team", "shop").build();
@@ -204,16 +202,12 @@ class MigrationPlansTest {
   void givesControllersThePlacementAndResourcesOfZooKeeper() {
     ClusterSpec before =
         cluster()
-            .zookeeper(
-                servers ->
-                    servers
-                        .servers(3)
-                        .resources(resources -> resources.memory("4Gi").cpu("1"))
-                        .placement(
-                            placement ->
-                                placement
-                                    .nodeSelector("pool", "kafka")
-                                    .spread(SpreadSpec.overZones(3))))
+            .zookeeper(servers ->
+                servers
+                    .servers(3)
+                    .resources(resources -> resources.memory("4Gi").cpu("1"))
+                    .placement(placement ->
+                        placement.nodeSelector("pool", "kafka").spread(SpreadSpec.overZones(3))))
             .kafka(3)
             .build();
     NodeSpec servers = (NodeSpec) before.quorum();
@@ -263,12 +257,11 @@ class MigrationPlansTest {
   void checksBrokersOnlyBeforeMigration() {
     ClusterSpec held =
         ZOOKEEPER.toBuilder()
-            .kafka(
-                kafka ->
-                    kafka
-                        .setting("inter.broker.protocol.version", "3.8")
-                        .setting("alter.config.policy.class.name", "example.Policy")
-                        .setting("alter.config.policy.kraft.compatibility.enable", "true"))
+            .kafka(kafka ->
+                kafka
+                    .setting("inter.broker.protocol.version", "3.8")
+                    .setting("alter.config.policy.class.name", "example.Policy")
+                    .setting("alter.config.policy.kraft.compatibility.enable", "true"))
             .build();
     ClusterSpec existing =
         ZOOKEEPER.toBuilder()

@@ -77,9 +77,8 @@ class OptionRisksTest {
   void hasDecisionForEachOption() throws IOException {
     addOptions(ClusterSpec.class, "", "");
     Set<String> withoutRule = new TreeSet<>(options.keySet());
-    withoutRule.removeIf(
-        option ->
-            options.getOrDefault(option, Set.of()).stream().anyMatch(OptionRisksTest::hasRule));
+    withoutRule.removeIf(option ->
+        options.getOrDefault(option, Set.of()).stream().anyMatch(OptionRisksTest::hasRule));
     List<String> decided =
         Files.readAllLines(Path.of("src/test/resources/option-risks.txt")).stream()
             .filter(line -> line.startsWith("  "))

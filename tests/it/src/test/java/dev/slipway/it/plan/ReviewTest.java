@@ -29,15 +29,13 @@ class ReviewTest {
   private static final ClusterSpec DEPLOYED =
       cluster("shop")
           .zookeeper(3)
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(3)
-                      .resources(resources -> resources.heap("320Mi"))
-                      .setting("ssl.key.password", "hunter2")
-                      .pod(pod -> pod.environment("KEY", "hunter2"))
-                      .topic(
-                          "orders", topic -> topic.partitions(6).setting("retention.ms", "9000")))
+          .kafka(kafka ->
+              kafka
+                  .brokers(3)
+                  .resources(resources -> resources.heap("320Mi"))
+                  .setting("ssl.key.password", "hunter2")
+                  .pod(pod -> pod.environment("KEY", "hunter2"))
+                  .topic("orders", topic -> topic.partitions(6).setting("retention.ms", "9000")))
           .build();
   private static final ClusterSpec SECURED =
       cluster("shop")
@@ -64,14 +62,13 @@ class ReviewTest {
         new SpecChanges(
             DEPLOYED,
             cluster(DEPLOYED)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .resources(resources -> resources.heap("400Mi"))
-                            .setting("ssl.key.password", "hunter3")
-                            .setting("log.retention.ms", "5")
-                            .pod(pod -> pod.environment("KEY", "hunter3"))
-                            .topic("audit", topic -> topic.partitions(2)))
+                .kafka(kafka ->
+                    kafka
+                        .resources(resources -> resources.heap("400Mi"))
+                        .setting("ssl.key.password", "hunter3")
+                        .setting("log.retention.ms", "5")
+                        .pod(pod -> pod.environment("KEY", "hunter3"))
+                        .topic("audit", topic -> topic.partitions(2)))
                 .build(),
             SpecJson.create());
 
@@ -117,11 +114,9 @@ class ReviewTest {
             risks(
                 DEPLOYED,
                 cluster(DEPLOYED)
-                    .kafka(
-                        kafka ->
-                            kafka.topic(
-                                "orders",
-                                topic -> topic.partitions(12).setting("retention.ms", "100")))
+                    .kafka(kafka ->
+                        kafka.topic(
+                            "orders", topic -> topic.partitions(12).setting("retention.ms", "100")))
                     .build()))
         .extracting(Risk::toString)
         .containsExactly(
@@ -131,11 +126,9 @@ class ReviewTest {
             risks(
                 DEPLOYED,
                 cluster(DEPLOYED)
-                    .kafka(
-                        kafka ->
-                            kafka.topic(
-                                "orders",
-                                topic -> topic.partitions(6).setting("retention.ms", "-1")))
+                    .kafka(kafka ->
+                        kafka.topic(
+                            "orders", topic -> topic.partitions(6).setting("retention.ms", "-1")))
                     .build()))
         .isEmpty();
   }

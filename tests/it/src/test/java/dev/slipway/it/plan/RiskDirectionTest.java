@@ -70,18 +70,13 @@ class RiskDirectionTest {
     Map<String, String> ofTopic = new HashMap<>();
     words(settings)
         .map(setting -> setting.split("=", 2))
-        .forEach(
-            setting ->
-                (setting[0].startsWith("broker:") ? ofBrokers : ofTopic)
-                    .put(setting[0].replace("broker:", ""), setting[1]));
+        .forEach(setting ->
+            (setting[0].startsWith("broker:") ? ofBrokers : ofTopic)
+                .put(setting[0].replace("broker:", ""), setting[1]));
     return cluster("shop")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .settings(ofBrokers)
-                    .topic("orders", topic -> topic.settings(ofTopic)))
+        .kafka(kafka ->
+            kafka.brokers(3).settings(ofBrokers).topic("orders", topic -> topic.settings(ofTopic)))
         .build();
   }
 
@@ -257,11 +252,9 @@ class RiskDirectionTest {
 
   private static ClusterSpec placed(AntiAffinity antiAffinity, int zones) {
     return cluster(with(null))
-        .kafka(
-            kafka ->
-                kafka.placement(
-                    placement ->
-                        placement.antiAffinity(antiAffinity).spread(SpreadSpec.overZones(zones))))
+        .kafka(kafka ->
+            kafka.placement(placement ->
+                placement.antiAffinity(antiAffinity).spread(SpreadSpec.overZones(zones))))
         .build();
   }
 
@@ -316,16 +309,15 @@ class RiskDirectionTest {
   private static Set<AclPlan> acls(@Nullable String text) {
     return words(text)
         .map(acl -> acl.split(":", -1))
-        .map(
-            acl ->
-                new AclPlan(
-                    acl[0],
-                    "TOPIC",
-                    acl[3].replace("+", ""),
-                    acl[3].endsWith("+"),
-                    acl[2],
-                    acl[1].equals("deny"),
-                    acl.length > 4 ? acl[4] : "*"))
+        .map(acl ->
+            new AclPlan(
+                acl[0],
+                "TOPIC",
+                acl[3].replace("+", ""),
+                acl[3].endsWith("+"),
+                acl[2],
+                acl[1].equals("deny"),
+                acl.length > 4 ? acl[4] : "*"))
         .collect(Collectors.toSet());
   }
 
@@ -392,13 +384,11 @@ class RiskDirectionTest {
   private static ClusterSpec authenticated(Consumer<UserSpec.Builder> billing) {
     return cluster(with(null))
         .expose(portForward())
-        .secured(
-            security ->
-                security
-                    .listener(
-                        "external",
-                        listener -> listener.authentication(Authentication.SCRAM_SHA_512))
-                    .user("billing", billing))
+        .secured(security ->
+            security
+                .listener(
+                    "external", listener -> listener.authentication(Authentication.SCRAM_SHA_512))
+                .user("billing", billing))
         .build();
   }
 }

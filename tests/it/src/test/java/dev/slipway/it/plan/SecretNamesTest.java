@@ -27,12 +27,11 @@ class SecretNamesTest {
           .kafka(3)
           .listener("corp", 9094)
           .listener("web", 9095)
-          .secured(
-              security ->
-                  security
-                      .listener("client", Authentication.SCRAM_SHA_512)
-                      .listener("web", listener -> listener.issuer("public"))
-                      .user("ann", user -> {}))
+          .secured(security ->
+              security
+                  .listener("client", Authentication.SCRAM_SHA_512)
+                  .listener("web", listener -> listener.issuer("public"))
+                  .user("ann", user -> {}))
           .build();
 
   private static ClusterSpec with(String option, String secret) {
@@ -40,24 +39,21 @@ class SecretNamesTest {
       case "clientCa" -> corp(listener -> listener.clientCa(secret));
       case "certificate" -> corp(listener -> listener.certificate(secret));
       case "oauth.ca" ->
-          corp(
-              listener ->
-                  listener.oauth(
-                      provider ->
-                          provider
-                              .issuer("a")
-                              .signingKeys("https://example.com/keys")
-                              .audience("kafka")
-                              .ca(secret)));
+          corp(listener ->
+              listener.oauth(provider ->
+                  provider
+                      .issuer("a")
+                      .signingKeys("https://example.com/keys")
+                      .audience("kafka")
+                      .ca(secret)));
       case "passwordSecret" -> BASE.editUser("bob", user -> user.passwordSecret(secret));
       case "imagePullSecrets" ->
           BASE.toBuilder().kafka(kafka -> kafka.pod(pod -> pod.imagePullSecret(secret))).build();
       default ->
           BASE.toBuilder()
-              .kafka(
-                  kafka ->
-                      kafka.pod(
-                          pod -> pod.variable(VariableSpec.fromSecret("OWN", secret, "password"))))
+              .kafka(kafka ->
+                  kafka.pod(
+                      pod -> pod.variable(VariableSpec.fromSecret("OWN", secret, "password"))))
               .build();
     };
   }

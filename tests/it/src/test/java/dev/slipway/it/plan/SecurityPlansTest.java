@@ -56,17 +56,14 @@ class SecurityPlansTest {
               nodes
                   .expose(nodePortPerBroker().from(30_000))
                   .monitoring(monitoring -> monitoring.consumerLag())
-                  .secured(
-                      security ->
-                          security
-                              .migrationStage(stage)
-                              .listener(
-                                  "external",
-                                  listener ->
-                                      listener
-                                          .authentication(Authentication.NONE)
-                                          .certificate("own"))
-                              .user("billing", user -> user.consumerByteRate(new DataSize(1024)))));
+                  .secured(security ->
+                      security
+                          .migrationStage(stage)
+                          .listener(
+                              "external",
+                              listener ->
+                                  listener.authentication(Authentication.NONE).certificate("own"))
+                          .user("billing", user -> user.consumerByteRate(new DataSize(1024)))));
       Manifests manifests = KubernetesRenderer.render(plan, VERSION, providers);
 
       new StoredStateCheck(plan, manifests).check(VERSION, providers);
@@ -90,19 +87,17 @@ class SecurityPlansTest {
 
   @Test
   void refusesSettingsAndNamesTheirAlternative() {
-    assertThatThrownBy(
-            () ->
-                plan(
-                    cluster()
-                        .zookeeper(servers -> servers.servers(3).setting("sslQuorum", "false"))
-                        .kafka(
-                            kafka ->
-                                kafka
-                                    .brokers(3)
-                                    .setting("sasl.enabled.mechanisms", "PLAIN")
-                                    .setting("listener.name.client.ssl.keystore.location", "/own")
-                                    .setting("super.users", "User:a"))
-                        .secured()))
+    assertThatThrownBy(() ->
+            plan(
+                cluster()
+                    .zookeeper(servers -> servers.servers(3).setting("sslQuorum", "false"))
+                    .kafka(kafka ->
+                        kafka
+                            .brokers(3)
+                            .setting("sasl.enabled.mechanisms", "PLAIN")
+                            .setting("listener.name.client.ssl.keystore.location", "/own")
+                            .setting("super.users", "User:a"))
+                    .secured()))
         .hasMessageContainingAll(
             "mutual TLS for ZooKeeper",
             "listener(name, authentication)",
@@ -155,22 +150,20 @@ class SecurityPlansTest {
             cluster()
                 .kraft(3)
                 .kafka(3)
-                .secured(
-                    security ->
-                        security
-                            .listener("client", Authentication.SCRAM_SHA_512)
-                            .user(
-                                "Jane_Doe@example.com",
-                                user ->
-                                    user.passwordSecret("own")
-                                        .passwordKey("jane")
-                                        .streamsApplication("totals")
-                                        .acl(
-                                            acl ->
-                                                acl.group("finance/*")
-                                                    .allow(AclSpec.Operation.DESCRIBE)
-                                                    .deny(AclSpec.Operation.DELETE)
-                                                    .host("FD00::01")))));
+                .secured(security ->
+                    security
+                        .listener("client", Authentication.SCRAM_SHA_512)
+                        .user(
+                            "Jane_Doe@example.com",
+                            user ->
+                                user.passwordSecret("own")
+                                    .passwordKey("jane")
+                                    .streamsApplication("totals")
+                                    .acl(acl ->
+                                        acl.group("finance/*")
+                                            .allow(AclSpec.Operation.DESCRIBE)
+                                            .deny(AclSpec.Operation.DELETE)
+                                            .host("FD00::01")))));
     Manifests manifests = KubernetesRenderer.render(plan, VERSION, providers);
 
     new StoredStateCheck(plan, manifests).check(VERSION, providers);

@@ -55,17 +55,15 @@ class ServerConfigTest {
   static void planAll() {
     Matrix.cells().stream()
         .map(Matrix.Cell::plan)
-        .forEach(
-            plan -> {
-              List<BrokerPlan> brokers = plan.brokers();
-              for (BrokerPlan broker : List.of(brokers.get(0), brokers.get(brokers.size() - 1))) {
-                BROKERS.putIfAbsent(broker.config().whenKnown().orElseThrow().render(), broker);
-              }
-              plan.servers()
-                  .forEach(
-                      server ->
-                          SERVERS.putIfAbsent(server.config().render(), new Server(server, plan)));
-            });
+        .forEach(plan -> {
+          List<BrokerPlan> brokers = plan.brokers();
+          for (BrokerPlan broker : List.of(brokers.get(0), brokers.get(brokers.size() - 1))) {
+            BROKERS.putIfAbsent(broker.config().whenKnown().orElseThrow().render(), broker);
+          }
+          plan.servers()
+              .forEach(server ->
+                  SERVERS.putIfAbsent(server.config().render(), new Server(server, plan)));
+        });
   }
 
   @Test

@@ -140,14 +140,13 @@ class SpecRisksTest {
             risks(
                 accepting(Authentication.SCRAM_SHA_512),
                 cluster(PLAIN)
-                    .secured(
-                        security ->
-                            security.listener(
-                                "client",
-                                listener ->
-                                    listener
-                                        .authentication(Authentication.SCRAM_SHA_512)
-                                        .plaintext("a test")))
+                    .secured(security ->
+                        security.listener(
+                            "client",
+                            listener ->
+                                listener
+                                    .authentication(Authentication.SCRAM_SHA_512)
+                                    .plaintext("a test")))
                     .build()))
         .contains(RiskCode.OTHER_PROTOCOL, RiskCode.REMOVED_ENCRYPTION);
     assertThat(risks(PLAIN, cluster(PLAIN).networkPolicies(policies -> {}).build()))
@@ -193,12 +192,11 @@ class SpecRisksTest {
     Function<Authentication, ClusterSpec> bob =
         authentication ->
             cluster(exposed(PLAIN, nodePortPerBroker()))
-                .secured(
-                    security ->
-                        security
-                            .listener("external", Authentication.SCRAM_SHA_512)
-                            .user("ann", user -> {})
-                            .user("bob", user -> user.authentication(authentication)))
+                .secured(security ->
+                    security
+                        .listener("external", Authentication.SCRAM_SHA_512)
+                        .user("ann", user -> {})
+                        .user("bob", user -> user.authentication(authentication)))
                 .build();
 
     assertThat(risks(bob.apply(Authentication.MUTUAL_TLS), bob.apply(Authentication.SCRAM_SHA_512)))

@@ -45,12 +45,11 @@ class SpecificationOutputTest {
         ClusterSpec.builder()
             .name("orders")
             .zookeeper(z -> z.servers(4))
-            .kafka(
-                k ->
-                    k.brokers(3)
-                        .setting("log.dirs", "/data")
-                        .setting("log.retention.ms", "7d")
-                        .topic(TopicSpec.builder().name("payments").replicas(5).build()))
+            .kafka(k ->
+                k.brokers(3)
+                    .setting("log.dirs", "/data")
+                    .setting("log.retention.ms", "7d")
+                    .topic(TopicSpec.builder().name("payments").replicas(5).build()))
             .build();
     return catchThrowableOfType(
                 InvalidPlanException.class,

@@ -17,16 +17,15 @@ class WholeMatrixTest extends MatrixTest {
   @Test
   void readsEveryPlanFromJson() {
     PlanJson json = PlanJson.of(SpecJson.create());
-    forEachPlan(
-        (cell, plan) -> {
-          String document = json.write(plan);
-          ClusterPlan read = json.read(document, plan.spec(), (node, key) -> Optional.empty());
-          assertThat(json.write(read)).isEqualTo(document);
-          assertThat(read.quorum()).isEqualTo(plan.quorum());
-          assertThat(read.brokers()).isEqualTo(plan.brokers());
-          assertThat(read.listeners()).isEqualTo(plan.listeners());
-          assertThat(read.traffic()).isEqualTo(plan.traffic());
-          assertThat(read.mesh()).isEqualTo(plan.mesh());
-        });
+    forEachPlan((cell, plan) -> {
+      String document = json.write(plan);
+      ClusterPlan read = json.read(document, plan.spec(), (node, key) -> Optional.empty());
+      assertThat(json.write(read)).isEqualTo(document);
+      assertThat(read.quorum()).isEqualTo(plan.quorum());
+      assertThat(read.brokers()).isEqualTo(plan.brokers());
+      assertThat(read.listeners()).isEqualTo(plan.listeners());
+      assertThat(read.traffic()).isEqualTo(plan.traffic());
+      assertThat(read.mesh()).isEqualTo(plan.mesh());
+    });
   }
 }

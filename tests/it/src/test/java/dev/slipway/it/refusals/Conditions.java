@@ -108,13 +108,12 @@ final class Conditions extends TreePathScanner<Void, Void> {
       add(inner.getExpression());
     } else if (!isLogical(condition) && crossesBoundary(condition)) {
       Source.label(getCurrentPath(), "if " + condition)
-          .map(
-              label ->
-                  new Site(
-                      Site.Kind.CONDITION,
-                      source.firstLine(condition),
-                      source.lastLine(condition),
-                      label))
+          .map(label ->
+              new Site(
+                  Site.Kind.CONDITION,
+                  source.firstLine(condition),
+                  source.lastLine(condition),
+                  label))
           .ifPresent(found::add);
     }
   }

@@ -27,17 +27,15 @@ final class Coverage {
       try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file))) {
         AtomicBoolean counts = new AtomicBoolean();
         ExecutionDataReader reader = new ExecutionDataReader(bytes);
-        reader.setSessionInfoVisitor(
-            session ->
-                counts.set(
-                    !session.getId().isEmpty()
-                        && Stream.of(session.getId().split(" ")).noneMatch(isUnitTest)));
-        reader.setExecutionDataVisitor(
-            data -> {
-              if (counts.get()) {
-                store.put(data);
-              }
-            });
+        reader.setSessionInfoVisitor(session ->
+            counts.set(
+                !session.getId().isEmpty()
+                    && Stream.of(session.getId().split(" ")).noneMatch(isUnitTest)));
+        reader.setExecutionDataVisitor(data -> {
+          if (counts.get()) {
+            store.put(data);
+          }
+        });
         reader.read();
       }
     }

@@ -81,13 +81,12 @@ class CopiedStateApiServerTest {
     String documented = Files.readString(Path.of("../../docs/problems.md"));
     assertThatThrownBy(() -> target.attach("copied", "copied-scratch"))
         .message()
-        .satisfies(
-            message ->
-                assertThat(documented)
-                    .contains(
-                        message
-                            .replace("copied-scratch/", "scratch/")
-                            .replaceAll("copied(?=[-/'])", "orders")));
+        .satisfies(message ->
+            assertThat(documented)
+                .contains(
+                    message
+                        .replace("copied-scratch/", "scratch/")
+                        .replaceAll("copied(?=[-/'])", "orders")));
   }
 
   @Test

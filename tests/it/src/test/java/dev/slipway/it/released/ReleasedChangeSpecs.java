@@ -31,13 +31,12 @@ public final class ReleasedChangeSpecs {
   /** Returns that cluster with a user who has a DENY ACL, and one who has none. */
   public static ClusterSpec secured(String namespace) {
     return cluster(plain(namespace))
-        .secured(
-            security ->
-                security
-                    .user("till", user -> user.write("orders"))
-                    .user(
-                        "desk",
-                        user -> user.acl(acl -> acl.topic("orders").deny(AclSpec.Operation.READ))))
+        .secured(security ->
+            security
+                .user("till", user -> user.write("orders"))
+                .user(
+                    "desk",
+                    user -> user.acl(acl -> acl.topic("orders").deny(AclSpec.Operation.READ))))
         .build();
   }
 

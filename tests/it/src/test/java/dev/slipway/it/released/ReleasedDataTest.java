@@ -113,10 +113,9 @@ class ReleasedDataTest {
     try (EmbeddedDeployment kafka =
         cluster("secured").kraft().kafka(1).secured().deployTo(EmbeddedTarget.create())) {
       assertThat(kafka.restore().from(Release.FIRST.resolve("backup")).notes())
-          .anyMatch(
-              note ->
-                  note.matches("ACLs and quotas of User:ann.* were not restored.*")
-                      && note.contains("doesn't record"));
+          .anyMatch(note ->
+              note.matches("ACLs and quotas of User:ann.* were not restored.*")
+                  && note.contains("doesn't record"));
 
       assertThat(records(kafka)).hasSize(3);
       assertThat(Permissions.principals(kafka.clientSettings())).doesNotContain("User:ann");
@@ -176,10 +175,9 @@ class ReleasedDataTest {
                   new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "ann")),
                   Map.of("producer_byte_rate", 1_000_000.0)));
       assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get())
-          .filteredOn(
-              acl ->
-                  kafka.plan().spec().security().isEmpty()
-                      || acl.entry().principal().equals("User:ann"))
+          .filteredOn(acl ->
+              kafka.plan().spec().security().isEmpty()
+                  || acl.entry().principal().equals("User:ann"))
           .containsExactly(ACL);
     }
   }

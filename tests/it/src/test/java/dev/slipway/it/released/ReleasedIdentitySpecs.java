@@ -35,17 +35,14 @@ public final class ReleasedIdentitySpecs {
         .kafka(kafka -> kafka.brokers(3).version("4.3.1").storage("1Gi").topic("orders"))
         .listener("corp", 9094)
         .listener("sso", 9095)
-        .secured(
-            security ->
-                security
-                    .listener("corp", corp -> corp.clientCa("company-ca"))
-                    .listener("sso", sso -> sso.oauth(provider))
-                    .user(
-                        "billing",
-                        user -> user.subject("CN=billing,O=Acme Trading").produce("orders"))
-                    .user(
-                        "reports",
-                        user -> user.authentication(Authentication.OAUTH).produce("orders")))
+        .secured(security ->
+            security
+                .listener("corp", corp -> corp.clientCa("company-ca"))
+                .listener("sso", sso -> sso.oauth(provider))
+                .user(
+                    "billing", user -> user.subject("CN=billing,O=Acme Trading").produce("orders"))
+                .user(
+                    "reports", user -> user.authentication(Authentication.OAUTH).produce("orders")))
         .inExistingNamespace("company")
         .build();
   }
@@ -56,19 +53,17 @@ public final class ReleasedIdentitySpecs {
         .kraft()
         .kafka(kafka -> kafka.brokers(3).version("4.3.1").storage("1Gi").topic("orders"))
         .listener("sso", 9095)
-        .secured(
-            security ->
-                security
-                    .listener("sso", sso -> sso.oauth(PROVIDER))
-                    .user(
-                        "jane",
-                        user ->
-                            user.authentication(Authentication.OAUTH)
-                                .subject("Jane Doe")
-                                .produce("orders"))
-                    .user(
-                        "reports",
-                        user -> user.authentication(Authentication.OAUTH).produce("orders")))
+        .secured(security ->
+            security
+                .listener("sso", sso -> sso.oauth(PROVIDER))
+                .user(
+                    "jane",
+                    user ->
+                        user.authentication(Authentication.OAUTH)
+                            .subject("Jane Doe")
+                            .produce("orders"))
+                .user(
+                    "reports", user -> user.authentication(Authentication.OAUTH).produce("orders")))
         .inNamespace(namespace)
         .build();
   }
@@ -85,14 +80,13 @@ public final class ReleasedIdentitySpecs {
         .kafka(kafka -> kafka.brokers(3).version("4.3.1").storage("1Gi"))
         .listener("tls", 9093)
         .encrypted(tls -> tls.plaintext("client", "older clients"))
-        .monitoring(
-            monitoring ->
-                monitoring.rules(
-                    """
-                    rules:
-                      - pattern: kafka.server<type=KafkaServer, name=BrokerState><>Value
-                        name: broker_state
-                    """))
+        .monitoring(monitoring ->
+            monitoring.rules(
+                """
+                rules:
+                  - pattern: kafka.server<type=KafkaServer, name=BrokerState><>Value
+                    name: broker_state
+                """))
         .build();
   }
 

@@ -111,9 +111,8 @@ class ReleasedLayoutsTest {
       // The agent's part of probes and options is in no hash.
       fields
           .keySet()
-          .removeIf(
-              path ->
-                  path.endsWith("Probe.exec.command") || path.endsWith("env[KAFKA_OPTS].value"));
+          .removeIf(path ->
+              path.endsWith("Probe.exec.command") || path.endsWith("env[KAFKA_OPTS].value"));
       assertThat(fields(stored)).containsAllEntriesOf(fields);
     }
   }

@@ -35,15 +35,14 @@ class ReleasedListenersTest {
 
     assertThat(released.objects(Service.class))
         .isNotEmpty()
-        .allSatisfy(
-            service ->
-                assertThat(
-                        present
-                            .find(Service.class, service.getMetadata().getName())
-                            .orElseThrow()
-                            .getSpec()
-                            .getPorts())
-                    .containsAll(service.getSpec().getPorts()));
+        .allSatisfy(service ->
+            assertThat(
+                    present
+                        .find(Service.class, service.getMetadata().getName())
+                        .orElseThrow()
+                        .getSpec()
+                        .getPorts())
+                .containsAll(service.getSpec().getPorts()));
     assertThat(annotationsOfPods(released)).containsKey("slipway.dev/config-hash");
     assertThat(annotationsOfPods(present)).containsAllEntriesOf(annotationsOfPods(released));
   }

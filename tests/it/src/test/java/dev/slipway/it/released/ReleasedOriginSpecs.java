@@ -21,9 +21,8 @@ public final class ReleasedOriginSpecs {
   public static ClusterSpec pinned() {
     return cluster("pinned")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka.brokers(1).version("3.9.2").pinVersion(true).storage("1Gi").topic("orders"))
+        .kafka(kafka ->
+            kafka.brokers(1).version("3.9.2").pinVersion(true).storage("1Gi").topic("orders"))
         .secured(security -> security.user("audit", user -> user.consume("orders")))
         .build()
         .toBuilder()
@@ -46,21 +45,20 @@ public final class ReleasedOriginSpecs {
   public static ClusterSpec renamed() {
     return cluster("renamed")
         .kraft(kraft -> kraft.controllers(3).storage("1Gi"))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(2)
-                    .version("3.9.2")
-                    .pinVersion(true)
-                    .storage("1Gi")
-                    .layout(layout -> layout.clientListener("APPS").internalListener("REPLICATION"))
-                    .placement(placement -> placement.spread(SpreadSpec.overZones(2)))
-                    .pod(pod -> pod.environment("PROMPT", "$$ $(HOME)"))
-                    .setting("rsm.config.account.key", "hunter1")
-                    .setting("rsm.config.encryption.key", "hunter2")
-                    .setting("rsm.config.connection.string", "hunter3")
-                    .setting("rsm.config.user.info", "hunter4")
-                    .setting("rsm.config.passphrase", "hunter5"))
+        .kafka(kafka ->
+            kafka
+                .brokers(2)
+                .version("3.9.2")
+                .pinVersion(true)
+                .storage("1Gi")
+                .layout(layout -> layout.clientListener("APPS").internalListener("REPLICATION"))
+                .placement(placement -> placement.spread(SpreadSpec.overZones(2)))
+                .pod(pod -> pod.environment("PROMPT", "$$ $(HOME)"))
+                .setting("rsm.config.account.key", "hunter1")
+                .setting("rsm.config.encryption.key", "hunter2")
+                .setting("rsm.config.connection.string", "hunter3")
+                .setting("rsm.config.user.info", "hunter4")
+                .setting("rsm.config.passphrase", "hunter5"))
         .monitoring(monitoring -> monitoring.agent("/opt/jmx/agent.jar"))
         .build()
         .toBuilder()
@@ -76,15 +74,12 @@ public final class ReleasedOriginSpecs {
   /** Returns a cluster with ZooKeeper, renamed listeners, metrics, and a user with a password. */
   public static ClusterSpec passwords() {
     return cluster(ReleasedSecuredSpecs.small("passwords", "3.9.2"))
-        .kafka(
-            kafka ->
-                kafka.layout(
-                    layout -> layout.clientListener("APPS").internalListener("REPLICATION")))
-        .secured(
-            security ->
-                security
-                    .listener("client", Authentication.SCRAM_SHA_512)
-                    .user("till", user -> user.produce("orders")))
+        .kafka(kafka ->
+            kafka.layout(layout -> layout.clientListener("APPS").internalListener("REPLICATION")))
+        .secured(security ->
+            security
+                .listener("client", Authentication.SCRAM_SHA_512)
+                .user("till", user -> user.produce("orders")))
         .monitoring(monitoring -> monitoring.agent("/opt/jmx/agent.jar"))
         .build();
   }
@@ -93,17 +88,15 @@ public final class ReleasedOriginSpecs {
   public static ClusterSpec withUser(String name) {
     return cluster("original")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version("3.9.2")
-                    .topic("orders", topic -> topic.partitions(2).setting("retention.ms", "-1")))
-        .secured(
-            security ->
-                security
-                    .listener("client", Authentication.SCRAM_SHA_512)
-                    .user(name, user -> user.produce("orders")))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version("3.9.2")
+                .topic("orders", topic -> topic.partitions(2).setting("retention.ms", "-1")))
+        .secured(security ->
+            security
+                .listener("client", Authentication.SCRAM_SHA_512)
+                .user(name, user -> user.produce("orders")))
         .build();
   }
 }

@@ -27,28 +27,27 @@ final class ReleasedSecuredSpecs {
         .kafka(kafka -> kafka.brokers(3).version("4.3.1"))
         .expose(nodePortPerBroker().from(30093).host("kafka.example.com"))
         .expose("legacy", clusterIpPerBroker())
-        .secured(
-            security ->
-                security
-                    .caGeneration(2)
-                    .trustedCaGeneration(3)
-                    .deleteOtherUsers(true)
-                    .listener("client", Authentication.SCRAM_SHA_512)
-                    .listener("external", listener -> listener.host("brokers.example.com"))
-                    .plaintext("legacy", "the archive has no TLS")
-                    .user("operator", user -> user.admin(true))
-                    .user("archive", user -> user.authentication(Authentication.NONE).consume("*"))
-                    .user(
-                        "shipping",
-                        user ->
-                            user.authentication(Authentication.SCRAM_SHA_512)
-                                .consume("orders-*")
-                                .produce("parcels")
-                                .group("shipping")
-                                .transactionalId("shipping-*")
-                                .producerByteRate(new DataSize(1 << 20))
-                                .consumerByteRate(new DataSize(1 << 22))
-                                .requestPercentage(25)))
+        .secured(security ->
+            security
+                .caGeneration(2)
+                .trustedCaGeneration(3)
+                .deleteOtherUsers(true)
+                .listener("client", Authentication.SCRAM_SHA_512)
+                .listener("external", listener -> listener.host("brokers.example.com"))
+                .plaintext("legacy", "the archive has no TLS")
+                .user("operator", user -> user.admin(true))
+                .user("archive", user -> user.authentication(Authentication.NONE).consume("*"))
+                .user(
+                    "shipping",
+                    user ->
+                        user.authentication(Authentication.SCRAM_SHA_512)
+                            .consume("orders-*")
+                            .produce("parcels")
+                            .group("shipping")
+                            .transactionalId("shipping-*")
+                            .producerByteRate(new DataSize(1 << 20))
+                            .consumerByteRate(new DataSize(1 << 22))
+                            .requestPercentage(25)))
         .build();
   }
 
@@ -59,17 +58,15 @@ final class ReleasedSecuredSpecs {
         .expose("given", clusterIpPerBroker())
         .expose("local", clusterIpPerBroker())
         .expose("global", clusterIpPerBroker())
-        .secured(
-            security ->
-                security
-                    .listener("client", Authentication.SERVICE_ACCOUNT_TOKEN)
-                    .listener("given", listener -> listener.certificate("brokers-tls"))
-                    .listener("local", listener -> listener.issuer("local-ca"))
-                    .listener("global", listener -> listener.clusterIssuer("global-ca"))
-                    .user(
-                        "till",
-                        user ->
-                            user.serviceAccount(serviceAccount("till", "shop")).produce("sales")))
+        .secured(security ->
+            security
+                .listener("client", Authentication.SERVICE_ACCOUNT_TOKEN)
+                .listener("given", listener -> listener.certificate("brokers-tls"))
+                .listener("local", listener -> listener.issuer("local-ca"))
+                .listener("global", listener -> listener.clusterIssuer("global-ca"))
+                .user(
+                    "till",
+                    user -> user.serviceAccount(serviceAccount("till", "shop")).produce("sales")))
         .build();
   }
 
@@ -77,14 +74,13 @@ final class ReleasedSecuredSpecs {
   static ClusterSpec small(String name, String version) {
     return cluster(name)
         .zookeeper(zookeeper -> zookeeper.servers(1).version("3.9.4").storage(persistent("1Gi")))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version(version)
-                    .setting("offsets.topic.num.partitions", "1")
-                    .topic("orders", topic -> topic.partitions(2))
-                    .storage(persistent("1Gi")))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version(version)
+                .setting("offsets.topic.num.partitions", "1")
+                .topic("orders", topic -> topic.partitions(2))
+                .storage(persistent("1Gi")))
         .build();
   }
 
@@ -105,15 +101,13 @@ final class ReleasedSecuredSpecs {
   /** Returns a cluster with a user that has a certificate, and one that has a password. */
   static ClusterSpec secured() {
     return cluster(plaintext())
-        .secured(
-            security ->
-                security
-                    .listener("scram", Authentication.SCRAM_SHA_512)
-                    .user("till", user -> user.produce("orders"))
-                    .user(
-                        "clerk",
-                        user ->
-                            user.authentication(Authentication.SCRAM_SHA_512).produce("orders")))
+        .secured(security ->
+            security
+                .listener("scram", Authentication.SCRAM_SHA_512)
+                .user("till", user -> user.produce("orders"))
+                .user(
+                    "clerk",
+                    user -> user.authentication(Authentication.SCRAM_SHA_512).produce("orders")))
         .build();
   }
 
@@ -121,12 +115,11 @@ final class ReleasedSecuredSpecs {
   static ClusterSpec safe() {
     return cluster(secured())
         .zookeeper(zookeeper -> zookeeper.setting("preAllocSize", "64").storage(ephemeral()))
-        .kafka(
-            kafka ->
-                kafka
-                    .storage(ephemeral())
-                    .setting("offsets.retention.minutes", "50000000")
-                    .setting("log.retention.ms", "-1"))
+        .kafka(kafka ->
+            kafka
+                .storage(ephemeral())
+                .setting("offsets.retention.minutes", "50000000")
+                .setting("log.retention.ms", "-1"))
         .build();
   }
 

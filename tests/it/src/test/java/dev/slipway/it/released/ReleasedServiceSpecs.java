@@ -22,20 +22,19 @@ public final class ReleasedServiceSpecs {
   private static ClusterSpec anchored() {
     return cluster("anchored")
         .kraft(kraft -> kraft.controllers(3).storage("2Gi"))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .version("3.9.2")
-                    .storage("2Gi")
-                    .topic("invoices", topic -> topic.partitions(6).setting("retention.ms", WEEK))
-                    .topic("refunds", topic -> topic.partitions(6).setting("retention.ms", WEEK))
-                    .topic(
-                        "ledger",
-                        topic ->
-                            topic
-                                .setting("retention.ms", WEEK)
-                                .setting("cleanup.policy", "compact,delete")))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .version("3.9.2")
+                .storage("2Gi")
+                .topic("invoices", topic -> topic.partitions(6).setting("retention.ms", WEEK))
+                .topic("refunds", topic -> topic.partitions(6).setting("retention.ms", WEEK))
+                .topic(
+                    "ledger",
+                    topic ->
+                        topic
+                            .setting("retention.ms", WEEK)
+                            .setting("cleanup.policy", "compact,delete")))
         .expose(nodePortPerBroker().from(30_193))
         .build();
   }
@@ -43,15 +42,14 @@ public final class ReleasedServiceSpecs {
   private static ClusterSpec scalars() {
     return cluster("scalars")
         .zookeeper(zookeeper -> zookeeper.servers(1).version("3.9.4"))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version("3.9.2")
-                    .pinVersion(true)
-                    .pod(pod -> pod.jsonLogs(true).withoutIds(false))
-                    .setting("auto.create.topics.enable", "false")
-                    .setting("log.cleaner.min.cleanable.ratio", "0.50"))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version("3.9.2")
+                .pinVersion(true)
+                .pod(pod -> pod.jsonLogs(true).withoutIds(false))
+                .setting("auto.create.topics.enable", "false")
+                .setting("log.cleaner.min.cleanable.ratio", "0.50"))
         .label("build", "007")
         .label("country", "no")
         .label("release", "2.10")
@@ -65,17 +63,15 @@ public final class ReleasedServiceSpecs {
   private static ClusterSpec ownPasswords() {
     return cluster("own-passwords")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version("4.3.1")
-                    .sasl(
-                        sasl ->
-                            sasl.mechanism(SaslMechanism.PLAIN)
-                                .mechanism(SaslMechanism.SCRAM_SHA_512)
-                                .password("ann", "0123")
-                                .password("bob", "it's: #1")))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version("4.3.1")
+                .sasl(sasl ->
+                    sasl.mechanism(SaslMechanism.PLAIN)
+                        .mechanism(SaslMechanism.SCRAM_SHA_512)
+                        .password("ann", "0123")
+                        .password("bob", "it's: #1")))
         .build();
   }
 
@@ -91,14 +87,13 @@ public final class ReleasedServiceSpecs {
   public static ClusterSpec unlabelled() {
     return cluster("shop")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .version("3.9.2")
-                    .storage("1Gi")
-                    .setting("max.connections", "5000")
-                    .topic("orders", topic -> topic.partitions(3).setting("retention.ms", "-1")))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .version("3.9.2")
+                .storage("1Gi")
+                .setting("max.connections", "5000")
+                .topic("orders", topic -> topic.partitions(3).setting("retention.ms", "-1")))
         .inNamespace("labelled")
         .build();
   }

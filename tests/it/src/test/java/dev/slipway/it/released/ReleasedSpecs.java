@@ -69,14 +69,13 @@ final class ReleasedSpecs {
   static ClusterSpec streams() {
     return cluster("streams")
         .kraft(kraft -> kraft.controllers(1).storage(persistent("5Gi")))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version("4.3.1")
-                    .storage(persistent("100Gi"))
-                    .setting("ssl.key.password", "hunter3")
-                    .pod(pod -> pod.environment("DB_PASSWORD", "hunter2")))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version("4.3.1")
+                .storage(persistent("100Gi"))
+                .setting("ssl.key.password", "hunter3")
+                .pod(pod -> pod.environment("DB_PASSWORD", "hunter2")))
         .expose(nodePortPerBroker().from(30093).host("kafka.example.com"))
         .build();
   }
@@ -138,15 +137,14 @@ final class ReleasedSpecs {
 
   private static ClusterSpec controllers() {
     return cluster("streams")
-        .kraft(
-            kraft ->
-                kraft
-                    .controllers(3)
-                    .resources(resources -> resources.heap("1Gi"))
-                    .storage(persistent("5Gi"))
-                    .placement(placement -> placement.toleration(Toleration.of("dedicated")))
-                    .pod(pod -> pod.label("tier", "metadata"))
-                    .setting("controller.quorum.election.timeout.ms", "2000"))
+        .kraft(kraft ->
+            kraft
+                .controllers(3)
+                .resources(resources -> resources.heap("1Gi"))
+                .storage(persistent("5Gi"))
+                .placement(placement -> placement.toleration(Toleration.of("dedicated")))
+                .pod(pod -> pod.label("tier", "metadata"))
+                .setting("controller.quorum.election.timeout.ms", "2000"))
         .kafka(kafka -> kafka.brokers(3).version("4.3.1").storage(persistent("100Gi")))
         .mesh(istio())
         .expose(nodePortPerBroker().prefer(NodeAddressType.INTERNAL_IP))
@@ -227,70 +225,59 @@ final class ReleasedSpecs {
   private static ClusterSpec monitored() {
     return cluster("seen")
         .zookeeper(
-            ZOOKEEPER.andThen(
-                zookeeper ->
-                    zookeeper.storage(persistent("50Gi")).expose(nodePortPerServer().from(32181))))
+            ZOOKEEPER.andThen(zookeeper ->
+                zookeeper.storage(persistent("50Gi")).expose(nodePortPerServer().from(32181))))
         .kafka(KAFKA.andThen(kafka -> kafka.storage(persistent("100Gi"))))
-        .monitoring(
-            monitoring ->
-                monitoring
-                    .consumerLag(lag -> lag.version("1.9.0"))
-                    .dashboards()
-                    .scrapedFromOutside()
-                    .prometheus(
-                        prometheus ->
-                            prometheus
-                                .version("2.42.0")
-                                .storage("20Gi")
-                                .expose(nodePortPerBroker())))
+        .monitoring(monitoring ->
+            monitoring
+                .consumerLag(lag -> lag.version("1.9.0"))
+                .dashboards()
+                .scrapedFromOutside()
+                .prometheus(prometheus ->
+                    prometheus.version("2.42.0").storage("20Gi").expose(nodePortPerBroker())))
         .build();
   }
 
   private static ClusterSpec everything() {
     return cluster("orders")
-        .zookeeper(
-            zookeeper ->
-                zookeeper
-                    .servers(5)
-                    .version("3.8.4")
-                    .image("registry.example.com/zookeeper:3.8.4")
-                    .chroot("/orders")
-                    .resources(resources -> resources.heap("512Mi").memory("1Gi").cpu("500m"))
-                    .storage(persistent("10Gi"))
-                    .placement(placement -> placement.antiAffinity(AntiAffinity.REQUIRED))
-                    .setting("tickTime", "3000")
-                    .expose(portForward().from(32181)))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .version("3.8.1")
-                    .image("registry.example.com/kafka:3.8.1")
-                    .clientPort(19092)
-                    .internalPort(19093)
-                    .resources(resources -> resources.heap("2Gi").memory("4Gi").cpu("1.5"))
-                    .storage(persistent("100G", "fast"))
-                    .placement(
-                        placement ->
-                            placement
-                                .nodeSelector("disk", "ssd")
-                                .spread(SpreadSpec.overZones(3))
-                                .toleration(Toleration.of("dedicated", "kafka"))
-                                .toleration(Toleration.of("spot")))
-                    .pod(
-                        pod ->
-                            pod.label("team", "orders")
-                                .annotation("example.com/note", "")
-                                .environment("TZ", "UTC")
-                                .environment("DB_PASSWORD", "hunter2")
-                                .imagePullSecret("registry"))
-                    .settings(Map.of("ssl.key.password", "hunter3", "num.io.threads", "16"))
-                    .jmx(nodePortPerBroker().from(30999), "jmx-login")
-                    .topic("orders")
-                    .topic(
-                        "payments",
-                        topic ->
-                            topic.partitions(12).replicas(3).setting("cleanup.policy", "compact")))
+        .zookeeper(zookeeper ->
+            zookeeper
+                .servers(5)
+                .version("3.8.4")
+                .image("registry.example.com/zookeeper:3.8.4")
+                .chroot("/orders")
+                .resources(resources -> resources.heap("512Mi").memory("1Gi").cpu("500m"))
+                .storage(persistent("10Gi"))
+                .placement(placement -> placement.antiAffinity(AntiAffinity.REQUIRED))
+                .setting("tickTime", "3000")
+                .expose(portForward().from(32181)))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .version("3.8.1")
+                .image("registry.example.com/kafka:3.8.1")
+                .clientPort(19092)
+                .internalPort(19093)
+                .resources(resources -> resources.heap("2Gi").memory("4Gi").cpu("1.5"))
+                .storage(persistent("100G", "fast"))
+                .placement(placement ->
+                    placement
+                        .nodeSelector("disk", "ssd")
+                        .spread(SpreadSpec.overZones(3))
+                        .toleration(Toleration.of("dedicated", "kafka"))
+                        .toleration(Toleration.of("spot")))
+                .pod(pod ->
+                    pod.label("team", "orders")
+                        .annotation("example.com/note", "")
+                        .environment("TZ", "UTC")
+                        .environment("DB_PASSWORD", "hunter2")
+                        .imagePullSecret("registry"))
+                .settings(Map.of("ssl.key.password", "hunter3", "num.io.threads", "16"))
+                .jmx(nodePortPerBroker().from(30999), "jmx-login")
+                .topic("orders")
+                .topic(
+                    "payments",
+                    topic -> topic.partitions(12).replicas(3).setting("cleanup.policy", "compact")))
         .mesh(
             OSM.named("corp")
                 .controlPlaneIn("mesh")
@@ -301,33 +288,30 @@ final class ReleasedSpecs {
                 .from(30093)
                 .hosts("a.example.com", "b.example.com", "c.example.com"))
         .expose("offices", nodePortPerBroker().host("kafka.example.com"))
-        .listener(
-            listener ->
-                listener
-                    .name("partners")
-                    .port(9097)
-                    .exposure(nodePortPerBroker().hostTemplate("broker-{id}.example.com")))
+        .listener(listener ->
+            listener
+                .name("partners")
+                .port(9097)
+                .exposure(nodePortPerBroker().hostTemplate("broker-{id}.example.com")))
         .allow(serviceAccount("orders", "apps"), serviceAccount("billing", "apps"))
-        .monitoring(
-            monitoring ->
-                monitoring
-                    .agent("/opt/jmx/agent.jar")
-                    .consumerLag(lag -> lag.version("1.8.0").groups("shop-.*").topics("orders"))
-                    .dashboards()
-                    .operator()
-                    .scrapedBy("prometheus", "monitoring")
-                    .prometheus(
-                        prometheus ->
-                            prometheus
-                                .version("2.42.0")
-                                .storage("20Gi")
-                                .retention(Duration.ofDays(30))
-                                .interval(Duration.ofSeconds(10))
-                                .patience(Duration.ofMinutes(1))
-                                .alertmanager("alerts:9093")
-                                .resources(resources -> resources.memory("512Mi"))
-                                .readBy("grafana", "monitoring")
-                                .expose(portForward().from(30990))))
+        .monitoring(monitoring ->
+            monitoring
+                .agent("/opt/jmx/agent.jar")
+                .consumerLag(lag -> lag.version("1.8.0").groups("shop-.*").topics("orders"))
+                .dashboards()
+                .operator()
+                .scrapedBy("prometheus", "monitoring")
+                .prometheus(prometheus ->
+                    prometheus
+                        .version("2.42.0")
+                        .storage("20Gi")
+                        .retention(Duration.ofDays(30))
+                        .interval(Duration.ofSeconds(10))
+                        .patience(Duration.ofMinutes(1))
+                        .alertmanager("alerts:9093")
+                        .resources(resources -> resources.memory("512Mi"))
+                        .readBy("grafana", "monitoring")
+                        .expose(portForward().from(30990))))
         .inExistingNamespaces("zk", "streams")
         .label("team", "orders")
         .annotation("example.com/owner", "orders")

@@ -111,9 +111,8 @@ class ReleasedStagesApiServerTest {
   }
 
   private static Set<String> hashes(Stream<StatefulSet> sets) {
-    return sets.map(
-            set ->
-                set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.NODE_HASHES))
+    return sets.map(set ->
+            set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.NODE_HASHES))
         .collect(Collectors.toSet());
   }
 

@@ -47,13 +47,12 @@ class ReleasedStateTest {
     assertThat(plan.clusterId()).contains("MkU3OEVBNTcwNTJENDM2Qg");
     assertThat(plan.brokers())
         .singleElement()
-        .satisfies(
-            broker ->
-                assertThat(broker.config().values())
-                    .containsEntry("ssl.key.password", "hunter3")
-                    .hasEntrySatisfying(
-                        "advertised.listeners",
-                        value -> assertThat(value).endsWith("://kafka.example.com:30093")));
+        .satisfies(broker ->
+            assertThat(broker.config().values())
+                .containsEntry("ssl.key.password", "hunter3")
+                .hasEntrySatisfying(
+                    "advertised.listeners",
+                    value -> assertThat(value).endsWith("://kafka.example.com:30093")));
     assertThat(PlanJson.of(providers.json()).write(plan))
         .isEqualTo(owner().getData().get(OwnerObject.PLAN));
   }

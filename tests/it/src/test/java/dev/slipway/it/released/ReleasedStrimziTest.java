@@ -60,9 +60,8 @@ class ReleasedStrimziTest {
         assertThat(objects.all())
             .filteredOn(stored -> name(stored).equals(name(resource)))
             .singleElement()
-            .satisfies(
-                stored ->
-                    assertThat(JsonLeaves.differing(fields(stored), fields(resource))).isEmpty());
+            .satisfies(stored ->
+                assertThat(JsonLeaves.differing(fields(stored), fields(resource))).isEmpty());
       }
     }
   }

@@ -141,9 +141,8 @@ class ReleasedTakeoversApiServerTest {
         .hasMessageContaining("in the phase REPLACING");
     assertThatThrownBy(() -> release.takeOver(spec.toBuilder().name("other").build()).close())
         .hasMessageContaining("can't be taken over like this");
-    assertThatThrownBy(
-            () ->
-                assertThat(BitnamiRelease.of(API.client(), NAMESPACE, "other").finish()).isEmpty())
+    assertThatThrownBy(() ->
+            assertThat(BitnamiRelease.of(API.client(), NAMESPACE, "other").finish()).isEmpty())
         .hasMessageContaining("No takeover is in progress");
   }
 

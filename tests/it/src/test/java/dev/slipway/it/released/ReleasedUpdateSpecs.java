@@ -21,17 +21,15 @@ public final class ReleasedUpdateSpecs {
   private static ClusterSpec extended() {
     return cluster("extended")
         .kraft(kraft -> kraft.controllers(1))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .version("4.3.1")
-                    .topic("invoices", topic -> topic.setting(RETENTION, "604800000")))
-        .monitoring(
-            monitoring ->
-                monitoring
-                    .consumerLag(lag -> lag.version("1.9.0"))
-                    .placement(placement -> placement.nodeSelector("pool", "tools")))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .version("4.3.1")
+                .topic("invoices", topic -> topic.setting(RETENTION, "604800000")))
+        .monitoring(monitoring ->
+            monitoring
+                .consumerLag(lag -> lag.version("1.9.0"))
+                .placement(placement -> placement.nodeSelector("pool", "tools")))
         .build();
   }
 
@@ -45,11 +43,10 @@ public final class ReleasedUpdateSpecs {
 
   private static ClusterSpec placed() {
     return cluster(secured("placed"))
-        .monitoring(
-            monitoring ->
-                monitoring
-                    .prometheus(prometheus -> prometheus.version("2.42.0"))
-                    .placement(placement -> placement.toleration(Toleration.of("pool", "tools"))))
+        .monitoring(monitoring ->
+            monitoring
+                .prometheus(prometheus -> prometheus.version("2.42.0"))
+                .placement(placement -> placement.toleration(Toleration.of("pool", "tools"))))
         .build();
   }
 
@@ -57,19 +54,18 @@ public final class ReleasedUpdateSpecs {
   public static ClusterSpec plain(String namespace) {
     return cluster("shop")
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .version("3.9.2")
-                    .storage("1Gi")
-                    .topic(
-                        "orders",
-                        topic ->
-                            topic
-                                .setting(RETENTION, "604800000")
-                                .setting("retention.bytes", "1000000000"))
-                    .topic("audit", topic -> topic.setting("compression.type", "gzip")))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .version("3.9.2")
+                .storage("1Gi")
+                .topic(
+                    "orders",
+                    topic ->
+                        topic
+                            .setting(RETENTION, "604800000")
+                            .setting("retention.bytes", "1000000000"))
+                .topic("audit", topic -> topic.setting("compression.type", "gzip")))
         .inNamespace(namespace)
         .build();
   }
@@ -77,11 +73,10 @@ public final class ReleasedUpdateSpecs {
   /** Returns the cluster before each of the interrupted updates. */
   public static ClusterSpec secured(String namespace) {
     return cluster(plain(namespace))
-        .secured(
-            security ->
-                security
-                    .listener("client", Authentication.SCRAM_SHA_512)
-                    .user("till", user -> user.write("orders")))
+        .secured(security ->
+            security
+                .listener("client", Authentication.SCRAM_SHA_512)
+                .user("till", user -> user.write("orders")))
         .build();
   }
 
@@ -110,15 +105,11 @@ public final class ReleasedUpdateSpecs {
    */
   public static ClusterSpec withSharedOptions(ClusterSpec spec) {
     return spec.toBuilder()
-        .kafka(
-            kafka ->
-                kafka
-                    .setting("default.replication.factor", "3")
-                    .setting("queued.max.requests", "100"))
-        .security(
-            security ->
-                security.quota(
-                    quota -> quota.clientId("importer").limit("producer_byte_rate", "1000000")))
+        .kafka(kafka ->
+            kafka.setting("default.replication.factor", "3").setting("queued.max.requests", "100"))
+        .security(security ->
+            security.quota(
+                quota -> quota.clientId("importer").limit("producer_byte_rate", "1000000")))
         .build();
   }
 }

@@ -52,9 +52,8 @@ final class SchemaRestrictions {
       case "definitions", "properties" ->
           before
               .properties()
-              .forEach(
-                  one ->
-                      compare(path + "/" + one.getKey(), one.getValue(), now.path(one.getKey())));
+              .forEach(one ->
+                  compare(path + "/" + one.getKey(), one.getValue(), now.path(one.getKey())));
       case "items", "additionalProperties" -> compare(path, before, now);
       case "patternProperties" ->
           require(path, before.equals(now) || (before.isMissingNode() && isClosed));

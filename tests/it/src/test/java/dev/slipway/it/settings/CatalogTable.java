@@ -44,11 +44,11 @@ final class CatalogTable {
   @Override
   public String toString() {
     return """
-        # Generated from %s; don't edit, rewrite with -Dcatalog.update.
-        # version: %s
-        %s
-        %s
-        """
+    # Generated from %s; don't edit, rewrite with -Dcatalog.update.
+    # version: %s
+    %s
+    %s
+    """
         .formatted(origin, version, columns, String.join("\n", rows.values()));
   }
 }

@@ -148,12 +148,11 @@ class SettingsCatalogTest {
       Map<String, String> reported = new TreeMap<>();
       spellings.stream()
           .filter(value -> key.type != ConfigDef.Type.PASSWORD && accepts(key, value))
-          .forEach(
-              value ->
-                  reported.put(
-                      value,
-                      ConfigDef.convertToString(
-                          ConfigDef.parseType(key.name, value, key.type), key.type)));
+          .forEach(value ->
+              reported.put(
+                  value,
+                  ConfigDef.convertToString(
+                      ConfigDef.parseType(key.name, value, key.type), key.type)));
       Map<String, String> byCanonical = new TreeMap<>();
       for (Map.Entry<String, String> value : reported.entrySet()) {
         assertThat(SettingValues.areSame(key.name, value.getKey(), value.getValue()))

@@ -113,11 +113,10 @@ final class AccessJudge {
     restored.stream()
         .map(acl -> acl.entry().principal())
         .filter(mayRestore.negate())
-        .forEach(
-            principal ->
-                simulation.require(
-                    !readsOnlyBy(principal, restored),
-                    principal + " had lost its ACLs, and reads again"));
+        .forEach(principal ->
+            simulation.require(
+                !readsOnlyBy(principal, restored),
+                principal + " had lost its ACLs, and reads again"));
   }
 
   /** Checks whether a principal can read a topic that it couldn't read without some ACLs. */

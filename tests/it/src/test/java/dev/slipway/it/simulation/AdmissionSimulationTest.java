@@ -65,11 +65,10 @@ class AdmissionSimulationTest {
     caller.before(
         "kafka/incrementalAlterConfigs",
         () ->
-            caller.pauseBeforeNextWrite(
-                () -> {
-                  simulation.expireLease();
-                  deploy(retention(MONTH).apply(compressed.apply(plain)));
-                }));
+            caller.pauseBeforeNextWrite(() -> {
+              simulation.expireLease();
+              deploy(retention(MONTH).apply(compressed.apply(plain)));
+            }));
 
     assertThatThrownBy(
             () -> caller.target.deploy(retention("86400001").apply(compressed.apply(plain))))
@@ -143,12 +142,11 @@ class AdmissionSimulationTest {
                 "User:billing", "*", AclOperation.WRITE, AclPermissionType.DENY));
     caller.before("configmaps/shop-slipway", () -> simulation.admin().createAcls(List.of(denial)));
 
-    assertThatThrownBy(
-            () ->
-                update(
-                    caller,
-                    spec -> spec.editUser("billing", user -> user.consume("orders")),
-                    Risk.Kind.WEAKENS_SECURITY))
+    assertThatThrownBy(() ->
+            update(
+                caller,
+                spec -> spec.editUser("billing", user -> user.consume("orders")),
+                Risk.Kind.WEAKENS_SECURITY))
         .satisfies(hasCode(FailureCode.NOT_APPROVED))
         .hasMessageContaining("delete an ACL of User:billing (deny WRITE on TOPIC orders)");
 
@@ -301,11 +299,8 @@ class AdmissionSimulationTest {
                 .createTopics(
                     List.of(new NewTopic("fresh", 1, (short) 3).configs(Map.of(RETENTION, "-1")))));
 
-    assertThatThrownBy(
-            () ->
-                update(
-                    caller,
-                    spec -> spec.editTopic("fresh", topic -> topic.setting(RETENTION, DAY))))
+    assertThatThrownBy(() ->
+            update(caller, spec -> spec.editTopic("fresh", topic -> topic.setting(RETENTION, DAY))))
         .satisfies(hasCode(FailureCode.NOT_APPROVED));
 
     assertThat(settings("fresh")).containsEntry(RETENTION, "-1");
@@ -353,10 +348,8 @@ class AdmissionSimulationTest {
 
   private List<String> deletedClaims() {
     return caller.parts.stream()
-        .filter(
-            write ->
-                write.resource().equals("persistentvolumeclaims")
-                    && write.request().equals("DELETE"))
+        .filter(write ->
+            write.resource().equals("persistentvolumeclaims") && write.request().equals("DELETE"))
         .map(Write::name)
         .distinct()
         .toList();

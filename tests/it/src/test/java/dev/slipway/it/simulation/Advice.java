@@ -26,10 +26,9 @@ final class Advice {
     String fix = begin < 0 ? "" : failure.message().substring(begin);
     List<Risk.Kind> risks =
         Stream.of(Risk.Kind.values())
-            .filter(
-                kind ->
-                    fix.contains("Risk.Kind." + kind)
-                        || fix.matches("(?s).*--accept-risk \\S*" + WalkCommands.word(kind) + ".*"))
+            .filter(kind ->
+                fix.contains("Risk.Kind." + kind)
+                    || fix.matches("(?s).*--accept-risk \\S*" + WalkCommands.word(kind) + ".*"))
             .toList();
     Call failed = failure.call();
     if (!risks.isEmpty()
@@ -75,11 +74,10 @@ final class Advice {
             Option.DELETE_EMPTIED_VOLUMES)
         .entrySet()
         .stream()
-        .filter(
-            option ->
-                advice.contains(option.getKey())
-                    || (option.getValue() != Option.KEEP_HOLD
-                        && advice.contains(option.getValue().flag)))
+        .filter(option ->
+            advice.contains(option.getKey())
+                || (option.getValue() != Option.KEEP_HOLD
+                    && advice.contains(option.getValue().flag)))
         .map(Map.Entry::getValue)
         .toList();
   }

@@ -36,30 +36,26 @@ record Announcements(
 
   static Map<String, Map<String, String>> settings(Simulation simulation) {
     Map<String, Map<String, String>> settings = new HashMap<>();
-    return simulation.read(
-        () -> {
-          simulation.kafka.topics.forEach(
-              (name, topic) -> settings.put(name, Map.copyOf(topic.settings)));
-          settings.put("", Map.copyOf(simulation.kafka.dynamic("")));
-          return settings;
-        });
+    return simulation.read(() -> {
+      simulation.kafka.topics.forEach(
+          (name, topic) -> settings.put(name, Map.copyOf(topic.settings)));
+      settings.put("", Map.copyOf(simulation.kafka.dynamic("")));
+      return settings;
+    });
   }
 
   /** The writes that no diff lists, besides the Lease and the notes. */
   private enum Unlisted {
     /** The stored plan. */
-    STATE(
-        write ->
-            write.resource().equals("configmaps")
-                && write.name().endsWith("-slipway")
-                && !write.request().equals("DELETE")),
+    STATE(write ->
+        write.resource().equals("configmaps")
+            && write.name().endsWith("-slipway")
+            && !write.request().equals("DELETE")),
     /** The annotation after which a kubelet updates the mounted Secrets of a pod at once. */
     MOUNTED_SECRETS(
         write -> write.resource().equals("pods") && write.detail().equals("slipway-notes")),
-    PROBE_TOPIC(
-        write ->
-            write.name().equals(ClusterPlan.PROBE_TOPIC)
-                && !write.request().equals("deleteTopics")),
+    PROBE_TOPIC(write ->
+        write.name().equals(ClusterPlan.PROBE_TOPIC) && !write.request().equals("deleteTopics")),
     PREFERRED_LEADERS(
         write -> write.request().equals("electLeaders") && write.detail().equals("PREFERRED"));
 
@@ -83,17 +79,16 @@ record Announcements(
         .filter(write -> !write.isOfLease() && !write.isNote() && !write.isRequestForPortRange())
         // The diff of a takeover doesn't describe finish(), which stores its progress, too.
         .filter(write -> !write.isOfTakeover())
-        .filter(
-            write ->
-                isEmpty
-                    || !(Stream.of(Unlisted.values()).anyMatch(one -> one.matches.test(write))
-                        || isListed(write)
-                        || keepsValue(write, settingsAfterwards)
-                        || isUnreadSharedQuota(write)
-                        || followsFromStep(write)
-                        || new StagedWrites(diff).contains(write)
-                        || followsFromTakeover(write, writes)
-                        || endsReload(write)))
+        .filter(write ->
+            isEmpty
+                || !(Stream.of(Unlisted.values()).anyMatch(one -> one.matches.test(write))
+                    || isListed(write)
+                    || keepsValue(write, settingsAfterwards)
+                    || isUnreadSharedQuota(write)
+                    || followsFromStep(write)
+                    || new StagedWrites(diff).contains(write)
+                    || followsFromTakeover(write, writes)
+                    || endsReload(write)))
         .toList();
   }
 
@@ -133,12 +128,11 @@ record Announcements(
       case "topic" -> isListedOfTopic(write);
       case "broker" ->
           diff.changes().stream()
-              .anyMatch(
-                  change ->
-                      change.object().equals("all brokers")
-                          ? hasStep(Step.Kind.STOP) || mentions(change, write.detail())
-                          // A dynamic value would hide the setting for which a broker restarts.
-                          : change.action() == Action.RESTART && mentions(change, write.detail()));
+              .anyMatch(change ->
+                  change.object().equals("all brokers")
+                      ? hasStep(Step.Kind.STOP) || mentions(change, write.detail())
+                      // A dynamic value would hide the setting for which a broker restarts.
+                      : change.action() == Action.RESTART && mentions(change, write.detail()));
       case "user" -> isListedOfUser(write);
       case "cluster" -> isListedOfCluster(write);
       default -> isListedObject(write);
@@ -172,13 +166,12 @@ record Announcements(
               : has(Action.CREATE, user, "password") || has(Action.PATCH, user, "password");
       default ->
           diff.changes().stream()
-              .anyMatch(
-                  change ->
-                      write.name().isEmpty()
-                          // The quota is that of all users, or of a client id.
-                          ? change.why().matches(".*_(rate|percentage) .*")
-                              && !change.object().startsWith("User:")
-                          : change.object().equals(user) && !mentions(change, "password"));
+              .anyMatch(change ->
+                  write.name().isEmpty()
+                      // The quota is that of all users, or of a client id.
+                      ? change.why().matches(".*_(rate|percentage) .*")
+                          && !change.object().startsWith("User:")
+                      : change.object().equals(user) && !mentions(change, "password"));
     };
   }
 
@@ -277,11 +270,8 @@ record Announcements(
 
   private boolean has(Action action, String object, String word) {
     return diff.changes().stream()
-        .anyMatch(
-            change ->
-                change.action() == action
-                    && change.object().equals(object)
-                    && mentions(change, word));
+        .anyMatch(change ->
+            change.action() == action && change.object().equals(object) && mentions(change, word));
   }
 
   private static boolean mentions(Change change, String word) {

@@ -99,9 +99,8 @@ class AnnouncementsTest {
   @Test
   void acceptsDeletionOnlyOfNamedTopics() {
     assertThat(List.of("orders", "audit"))
-        .map(
-            topic ->
-                accepts(Set.of("orders"), List.of(), new Write("deleteTopics", "topic", topic, "")))
+        .map(topic ->
+            accepts(Set.of("orders"), List.of(), new Write("deleteTopics", "topic", topic, "")))
         .containsExactly(true, false);
   }
 }

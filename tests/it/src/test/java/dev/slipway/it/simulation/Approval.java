@@ -34,16 +34,15 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
     boolean isNew = before.settings().isEmpty();
     after
         .topics()
-        .forEach(
-            (topic, fields) -> {
-              Map<String, String> former = before.topics().get(topic);
-              if (former != null) {
-                checkFields(topic, former, fields);
-              } else if (diff.summary().notCompared().stream()
-                  .noneMatch(part -> part.startsWith("topics"))) {
-                requireStep(topic);
-              }
-            });
+        .forEach((topic, fields) -> {
+          Map<String, String> former = before.topics().get(topic);
+          if (former != null) {
+            checkFields(topic, former, fields);
+          } else if (diff.summary().notCompared().stream()
+              .noneMatch(part -> part.startsWith("topics"))) {
+            requireStep(topic);
+          }
+        });
     if (!isNew) {
       checkFields("", before.settings(), after.settings());
       checkRestarts();

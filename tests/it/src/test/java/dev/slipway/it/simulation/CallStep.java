@@ -95,11 +95,10 @@ enum CallStep implements Walk.Kind {
           calls
               .lastFailure()
               .flatMap(failure -> Advice.of(walk, failure))
-              .ifPresent(
-                  call -> {
-                    walk.note("as the last error advises:");
-                    calls.run(call, dice);
-                  });
+              .ifPresent(call -> {
+                walk.note("as the last error advises:");
+                calls.run(call, dice);
+              });
       case FOLLOW_LOSS_MANUAL -> calls.run(Advice.afterLoss(walk), dice);
       case FOLLOW_LOCK_OUT_MANUAL -> {
         String user = dice.user();
@@ -148,12 +147,11 @@ enum CallStep implements Walk.Kind {
         Call.of(
             "deleteTopics: " + topic,
             target -> {
-              walk.tell(
-                  () -> {
-                    walk.records.giveUp(topic::equals);
-                    walk.records.setDeleted(Set.of(topic));
-                    walk.irreversible.requestDeletion(("topic " + topic)::equals);
-                  });
+              walk.tell(() -> {
+                walk.records.giveUp(topic::equals);
+                walk.records.setDeleted(Set.of(topic));
+                walk.irreversible.requestDeletion(("topic " + topic)::equals);
+              });
               try {
                 walk.simulation.callerOf(target).deleteTopics(target, Set.of(topic));
               } finally {
@@ -169,13 +167,12 @@ enum CallStep implements Walk.Kind {
             walk,
             "deleteWithVolumes()",
             kafka -> {
-              walk.tell(
-                  () -> {
-                    walk.records.giveUp(topic -> true);
-                    walk.access.lift(denial -> true);
-                    walk.access.forgetGrants(principal -> true);
-                    walk.irreversible.requestDeletion(name -> true);
-                  });
+              walk.tell(() -> {
+                walk.records.giveUp(topic -> true);
+                walk.access.lift(denial -> true);
+                walk.access.forgetGrants(principal -> true);
+                walk.irreversible.requestDeletion(name -> true);
+              });
               kafka.deleteWithVolumes();
             }));
   }

@@ -42,12 +42,11 @@ import java.util.regex.Pattern;
 final class Caller {
   private static final Pattern PATH = Pattern.compile(".*/namespaces/[^/]+/([^/]+)/?([^/]*)");
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "caller");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "caller");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   private final Simulation simulation;
   private final Fault fault;
@@ -149,15 +148,14 @@ final class Caller {
    * Runs a call on another thread. Its result is the exception with which the call ends, if any.
    */
   Future<Optional<RuntimeException>> begin(Consumer<KubernetesTarget> call) {
-    return THREADS.submit(
-        () -> {
-          try {
-            call.accept(target);
-            return Optional.empty();
-          } catch (RuntimeException e) {
-            return Optional.of(e);
-          }
-        });
+    return THREADS.submit(() -> {
+      try {
+        call.accept(target);
+        return Optional.empty();
+      } catch (RuntimeException e) {
+        return Optional.of(e);
+      }
+    });
   }
 
   /** Runs an update through a copy of the target, and checks its writes against its result. */
@@ -219,14 +217,13 @@ final class Caller {
    * takes the Lease over.
    */
   void pauseBeforeNextWrite(Runnable takeOver) {
-    clock.pauseSoon(
-        () -> {
-          if (simulation.lease().get() == null) {
-            return false;
-          }
-          takeOver.run();
-          return true;
-        });
+    clock.pauseSoon(() -> {
+      if (simulation.lease().get() == null) {
+        return false;
+      }
+      takeOver.run();
+      return true;
+    });
   }
 
   /** Checks whether this thread renews a Lease in the background. */

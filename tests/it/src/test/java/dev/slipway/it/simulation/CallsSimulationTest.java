@@ -68,10 +68,9 @@ class CallsSimulationTest {
         .lease()
         .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"leaseDurationSeconds\":2}}");
     // Each new process sees the Lease for only a moment.
-    Until.met(
-        () ->
-            KubernetesTarget.of(API.client()).status(Layout.CLUSTER, namespace).phase()
-                == Phase.FAILED);
+    Until.met(() ->
+        KubernetesTarget.of(API.client()).status(Layout.CLUSTER, namespace).phase()
+            == Phase.FAILED);
 
     repeat(limited -> limited.update(Layout.CLUSTER, namespace, spec -> changed));
 
@@ -81,17 +80,16 @@ class CallsSimulationTest {
   }
 
   private void repeat(Consumer<KubernetesTarget> call) throws Exception {
-    Until.met(
-        () -> {
-          try {
-            call.accept(target.withTimeout(Duration.ofMillis(500)));
-            return true;
-          } catch (ProvisioningException e) {
-            assertThat(e).satisfies(hasCode(FailureCode.NOT_FINISHED));
-            assertThat(e.isRetryable()).isTrue();
-            return false;
-          }
-        });
+    Until.met(() -> {
+      try {
+        call.accept(target.withTimeout(Duration.ofMillis(500)));
+        return true;
+      } catch (ProvisioningException e) {
+        assertThat(e).satisfies(hasCode(FailureCode.NOT_FINISHED));
+        assertThat(e.isRetryable()).isTrue();
+        return false;
+      }
+    });
   }
 
   @Test
@@ -107,22 +105,20 @@ class CallsSimulationTest {
 
     ClusterSpec changed = Pair.BUFFER.after.apply(plain);
     KubernetesTarget hurried = target.withTimeout(Duration.ofMillis(500));
-    Until.met(
-        () -> {
-          assertThatThrownBy(() -> hurried.deploy(changed))
-              .satisfies(hasCode(FailureCode.NOT_FINISHED));
-          return status().step().isPresent();
-        });
+    Until.met(() -> {
+      assertThatThrownBy(() -> hurried.deploy(changed))
+          .satisfies(hasCode(FailureCode.NOT_FINISHED));
+      return status().step().isPresent();
+    });
     assertThat(status().phase()).isEqualTo(Phase.IN_PROGRESS);
 
     // Another specification cancels the continuing deployment.
-    Until.met(
-        () -> {
-          Throwable thrown =
-              catchThrowable(() -> hurried.readyWithin(Duration.ofSeconds(3)).deploy(plain));
-          return thrown instanceof ProvisioningException failure
-              && failure.code() == FailureCode.NODES_NOT_READY;
-        });
+    Until.met(() -> {
+      Throwable thrown =
+          catchThrowable(() -> hurried.readyWithin(Duration.ofSeconds(3)).deploy(plain));
+      return thrown instanceof ProvisioningException failure
+          && failure.code() == FailureCode.NODES_NOT_READY;
+    });
     caller.reads.clear();
     ManagedClusterStatus failed = status();
     assertThat(caller.reads).hasSizeLessThanOrEqualTo(6).allMatch(read -> read.startsWith("http"));

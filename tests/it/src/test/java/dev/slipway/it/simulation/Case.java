@@ -248,11 +248,10 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
       diffs.append(diff.explain()).append("\n\n");
       Announcements announcements = Announcements.of(diff, simulation, earlierWrites);
       Future<Optional<RuntimeException>> call =
-          caller.begin(
-              target ->
-                  approval.ifPresentOrElse(
-                      approved -> naming(target).deployApproved(goal, approved.text()).close(),
-                      () -> otherChange.orElseThrow().run().accept(caller)));
+          caller.begin(target ->
+              approval.ifPresentOrElse(
+                  approved -> naming(target).deployApproved(goal, approved.text()).close(),
+                  () -> otherChange.orElseThrow().run().accept(caller)));
       if (isBlocked) {
         endCondition(caller, call);
       }
@@ -337,21 +336,19 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
       ClusterState now = ClusterState.of(simulation);
       List<String> missing = new ArrayList<>();
       end.topics()
-          .forEach(
-              (name, fields) -> {
-                Map<String, String> present = now.topics().getOrDefault(name, Map.of());
-                // With ZooKeeper, new partitions need as many running brokers as they have
-                // replicas.
-                boolean hasBrokers =
-                    condition != Condition.BROKER_DOWN || one.layout != Layout.ZOOKEEPER;
-                if (hasBrokers
-                    ? !present.equals(fields)
-                    : !present.isEmpty()
-                        && !Objects.equals(
-                            present.get("retention.ms"), fields.get("retention.ms"))) {
-                  missing.add("topic " + name);
-                }
-              });
+          .forEach((name, fields) -> {
+            Map<String, String> present = now.topics().getOrDefault(name, Map.of());
+            // With ZooKeeper, new partitions need as many running brokers as they have
+            // replicas.
+            boolean hasBrokers =
+                condition != Condition.BROKER_DOWN || one.layout != Layout.ZOOKEEPER;
+            if (hasBrokers
+                ? !present.equals(fields)
+                : !present.isEmpty()
+                    && !Objects.equals(present.get("retention.ms"), fields.get("retention.ms"))) {
+              missing.add("topic " + name);
+            }
+          });
       if (pair == Pair.DYNAMIC_SETTINGS && !now.settings().equals(end.settings())) {
         missing.add("settings");
       }
@@ -384,10 +381,8 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
     private void deployAnother(Caller first) {
       ClusterSpec other =
           cluster(pair.before.apply(base))
-              .kafka(
-                  kafka ->
-                      kafka.topic(
-                          "orders", topic -> topic.partitions(3).setting("retention.ms", "-1")))
+              .kafka(kafka ->
+                  kafka.topic("orders", topic -> topic.partitions(3).setting("retention.ms", "-1")))
               .build();
       boolean isHeld = simulation.lease().get() != null;
       Caller second = new Caller(simulation);

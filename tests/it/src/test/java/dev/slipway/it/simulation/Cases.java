@@ -49,9 +49,8 @@ final class Cases {
     SplittableRandom random = new SplittableRandom(seed);
     List<Case> all =
         all().stream()
-            .filter(
-                one ->
-                    seed >= FIRST_SEED_OF_ALL_LAYOUTS || one.layout() == one.pair().usualLayout())
+            .filter(one ->
+                seed >= FIRST_SEED_OF_ALL_LAYOUTS || one.layout() == one.pair().usualLayout())
             .toList();
     Case one = all.get(random.nextInt(all.size()));
     List<Fault.Kind> kinds =
@@ -90,9 +89,8 @@ final class Cases {
     List<Case> all =
         all().stream()
             .filter(one -> one.pair() == pair && one.condition() != Condition.CHANGED_BY_HAND)
-            .filter(
-                one ->
-                    one.layout() == pair.usualLayout() && (round > 0 || !one.condition().blocks()))
+            .filter(one ->
+                one.layout() == pair.usualLayout() && (round > 0 || !one.condition().blocks()))
             .toList();
     Case one = all.get(random.nextInt(all.size()));
     run(
@@ -130,11 +128,10 @@ final class Cases {
             .map(write -> write.startsWith("kafka/") ? write : write.replaceFirst("/.*", ""))
             .toList();
     return IntStream.range(0, numbers.length)
-        .filter(
-            index ->
-                index == 0
-                    || index == numbers.length - 1
-                    || Set.copyOf(kinds.subList(index - 1, index + 2)).size() > 1)
+        .filter(index ->
+            index == 0
+                || index == numbers.length - 1
+                || Set.copyOf(kinds.subList(index - 1, index + 2)).size() > 1)
         .map(index -> numbers[index]);
   }
 

@@ -26,32 +26,28 @@ record ClusterState(
     List<String> objects) {
 
   static ClusterState of(Simulation simulation) {
-    return simulation.read(
-        () -> {
-          KafkaModel kafka = simulation.kafka;
-          Map<String, Map<String, String>> topics = new TreeMap<>();
-          kafka.topics.forEach((name, topic) -> topics.put(name, describe(topic)));
-          topics.remove(ClusterPlan.PROBE_TOPIC);
-          Map<String, String> settings = new TreeMap<>();
-          for (ServerProcess broker : kafka.brokers()) {
-            kafka
-                .settings(broker)
-                .forEach(
-                    (name, value) -> {
-                      if (name.matches(
-                          "log\\.(retention|clean).*|num\\..*|queued.*|reporter.*|.*throttled.*|min.insync.replicas")) {
-                        settings.merge(
-                            name,
-                            value,
-                            (one, other) -> one.equals(other) ? one : one + " or " + other);
-                      }
-                    });
-          }
-          Map<String, String> quorum = new TreeMap<>(Map.of("voters", kafka.voters.toString()));
-          kafka.features.forEach((name, level) -> quorum.put(name, level.toString()));
-          return new ClusterState(
-              topics, settings, users(kafka), quorum, simulation.kubernetes.names());
-        });
+    return simulation.read(() -> {
+      KafkaModel kafka = simulation.kafka;
+      Map<String, Map<String, String>> topics = new TreeMap<>();
+      kafka.topics.forEach((name, topic) -> topics.put(name, describe(topic)));
+      topics.remove(ClusterPlan.PROBE_TOPIC);
+      Map<String, String> settings = new TreeMap<>();
+      for (ServerProcess broker : kafka.brokers()) {
+        kafka
+            .settings(broker)
+            .forEach((name, value) -> {
+              if (name.matches(
+                  "log\\.(retention|clean).*|num\\..*|queued.*|reporter.*|.*throttled.*|min.insync.replicas")) {
+                settings.merge(
+                    name, value, (one, other) -> one.equals(other) ? one : one + " or " + other);
+              }
+            });
+      }
+      Map<String, String> quorum = new TreeMap<>(Map.of("voters", kafka.voters.toString()));
+      kafka.features.forEach((name, level) -> quorum.put(name, level.toString()));
+      return new ClusterState(
+          topics, settings, users(kafka), quorum, simulation.kubernetes.names());
+    });
   }
 
   /** Returns the state without the new topics and claims, which a former specification leaves. */

@@ -76,21 +76,19 @@ class CommandSimulationTest {
   }
 
   private static String retention(Walk walk, String topic) {
-    return walk.simulation.read(
-        () ->
-            walk.kafka
-                .topics
-                .getOrDefault(topic, new TopicModel())
-                .settings
-                .getOrDefault("retention.ms", ""));
+    return walk.simulation.read(() ->
+        walk.kafka
+            .topics
+            .getOrDefault(topic, new TopicModel())
+            .settings
+            .getOrDefault("retention.ms", ""));
   }
 
   private static boolean billingReads(Walk walk) {
-    return walk.simulation.read(
-        () ->
-            walk.kafka
-                .authorizer(walk.kafka.brokers().get(0))
-                .allows("User:billing", AclOperation.READ, "audit"));
+    return walk.simulation.read(() ->
+        walk.kafka
+            .authorizer(walk.kafka.brokers().get(0))
+            .allows("User:billing", AclOperation.READ, "audit"));
   }
 
   private static short metadataVersion(Walk walk) {
@@ -105,14 +103,13 @@ class CommandSimulationTest {
   @Test
   void appliesOnlyWithAcceptedRisk() {
     Walk.Result result =
-        walk(
-            walk -> {
-              assertThat(walk.calls.run(apply(walk, MORE_PARTITIONS))).isFalse();
-              Call advised = Advice.of(walk, walk.calls.lastFailure().orElseThrow()).orElseThrow();
-              assertThat(advised.risks()).containsExactly(Risk.Kind.IRREVERSIBLE);
-              assertThat(walk.calls.run(advised)).isTrue();
-              walk.calls.run(walk.commands.status());
-            });
+        walk(walk -> {
+          assertThat(walk.calls.run(apply(walk, MORE_PARTITIONS))).isFalse();
+          Call advised = Advice.of(walk, walk.calls.lastFailure().orElseThrow()).orElseThrow();
+          assertThat(advised.risks()).containsExactly(Risk.Kind.IRREVERSIBLE);
+          assertThat(walk.calls.run(advised)).isTrue();
+          walk.calls.run(walk.commands.status());
+        });
 
     assertThat(result.violations()).as("%s", result).isEmpty();
     assertThat(result.log()).endsWith("    exit code 0");
@@ -120,22 +117,20 @@ class CommandSimulationTest {
 
   @Test
   void keepsRecordsOfOtherTopic() {
-    assertNoViolations(
-        walk -> {
-          raiseRetentionOfOrders(walk);
-          Edit shorter =
-              new Edit(
-                  "audit retention.ms=1 day",
-                  spec -> spec.editTopic("audit", one -> one.setting("retention.ms", "86400000")));
-          assertSucceeds(walk, apply(walk, shorter, Risk.Kind.DELETES_DATA));
-          assertThat(retention(walk, "audit")).isEqualTo("86400000");
-          assertThat(retention(walk, "orders")).isEqualTo("-1");
+    assertNoViolations(walk -> {
+      raiseRetentionOfOrders(walk);
+      Edit shorter =
+          new Edit(
+              "audit retention.ms=1 day",
+              spec -> spec.editTopic("audit", one -> one.setting("retention.ms", "86400000")));
+      assertSucceeds(walk, apply(walk, shorter, Risk.Kind.DELETES_DATA));
+      assertThat(retention(walk, "audit")).isEqualTo("86400000");
+      assertThat(retention(walk, "orders")).isEqualTo("-1");
 
-          assertSucceeds(
-              walk,
-              apply(walk, Edit.NONE, Risk.Kind.DELETES_DATA).undoing(List.of("topic/orders")));
-          assertThat(retention(walk, "orders")).isEqualTo("86400000");
-        });
+      assertSucceeds(
+          walk, apply(walk, Edit.NONE, Risk.Kind.DELETES_DATA).undoing(List.of("topic/orders")));
+      assertThat(retention(walk, "orders")).isEqualTo("86400000");
+    });
   }
 
   @Test
@@ -144,86 +139,79 @@ class CommandSimulationTest {
         List.of("apply", "-", "--accept-risk=deletes-data", "--undo-manual-changes=topic/orders");
 
     Walk.Result result =
-        walk(
-            walk -> {
-              raiseRetentionOfOrders(walk);
-              String file = SpecJson.create().write(walk.calls.stored());
-              walk.calls.run(Call.of("apply", target -> CommandRun.of(target, file, arguments)));
-            });
+        walk(walk -> {
+          raiseRetentionOfOrders(walk);
+          String file = SpecJson.create().write(walk.calls.stored());
+          walk.calls.run(Call.of("apply", target -> CommandRun.of(target, file, arguments)));
+        });
 
     assertThat(result.violations()).singleElement().asString().contains("records of orders expire");
   }
 
   @Test
   void keepsDenialUnlessUserIsNamed() {
-    assertNoViolations(
-        walk -> {
-          KafkaToolStep.lockOut(walk, "billing");
-          Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.values());
-          assertSucceeds(walk, apply);
-          assertThat(billingReads(walk)).isFalse();
+    assertNoViolations(walk -> {
+      KafkaToolStep.lockOut(walk, "billing");
+      Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.values());
+      assertSucceeds(walk, apply);
+      assertThat(billingReads(walk)).isFalse();
 
-          assertSucceeds(walk, apply.undoing(List.of("user/billing")));
-          assertThat(billingReads(walk)).isTrue();
-        });
+      assertSucceeds(walk, apply.undoing(List.of("user/billing")));
+      assertThat(billingReads(walk)).isTrue();
+    });
   }
 
   @Test
   void restoresAclsOnlyIfUserIsNamed() {
-    assertNoViolations(
-        walk -> {
-          KafkaToolStep.removeAcls(walk, "billing");
-          Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.values());
-          walk.calls.run(apply);
-          assertThat(billingReads(walk)).isFalse();
+    assertNoViolations(walk -> {
+      KafkaToolStep.removeAcls(walk, "billing");
+      Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.values());
+      walk.calls.run(apply);
+      assertThat(billingReads(walk)).isFalse();
 
-          assertSucceeds(walk, apply.undoing(List.of("user/billing")));
-          assertThat(billingReads(walk)).isTrue();
-        });
+      assertSucceeds(walk, apply.undoing(List.of("user/billing")));
+      assertThat(billingReads(walk)).isTrue();
+    });
   }
 
   @Test
   void keepsHoldUntilItIsFinalized() {
-    assertNoViolations(
-        walk -> {
-          short former = metadataVersion(walk);
-          Edit upgrade =
-              new Edit(
-                  "version 3.9.2",
-                  spec -> cluster(spec).kafka(one -> one.version("3.9.2")).build());
-          assertSucceeds(
-              walk, apply(walk, upgrade, Risk.Kind.values()).with(List.of(Option.HOLD), List.of()));
-          Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.IRREVERSIBLE);
-          assertSucceeds(walk, apply);
-          assertThat(metadataVersion(walk)).isEqualTo(former);
+    assertNoViolations(walk -> {
+      short former = metadataVersion(walk);
+      Edit upgrade =
+          new Edit(
+              "version 3.9.2", spec -> cluster(spec).kafka(one -> one.version("3.9.2")).build());
+      assertSucceeds(
+          walk, apply(walk, upgrade, Risk.Kind.values()).with(List.of(Option.HOLD), List.of()));
+      Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.IRREVERSIBLE);
+      assertSucceeds(walk, apply);
+      assertThat(metadataVersion(walk)).isEqualTo(former);
 
-          assertSucceeds(walk, apply.with(List.of(Option.FINALIZE), List.of()));
-          assertThat(metadataVersion(walk)).isGreaterThan(former);
-        });
+      assertSucceeds(walk, apply.with(List.of(Option.FINALIZE), List.of()));
+      assertThat(metadataVersion(walk)).isGreaterThan(former);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"--approval", WalkCommands.FOR_RISKS})
   void continuesWithSameApproval(String flag) {
-    assertNoViolations(
-        walk -> {
-          Caller killed = new Caller(walk.simulation);
-          killed.before("kafka/createPartitions", killed::kill);
-          Call apply = walk.commands.applyApproved(MORE_PARTITIONS, flag);
-          assertThat(walk.calls.run(apply, killed)).isFalse();
+    assertNoViolations(walk -> {
+      Caller killed = new Caller(walk.simulation);
+      killed.before("kafka/createPartitions", killed::kill);
+      Call apply = walk.commands.applyApproved(MORE_PARTITIONS, flag);
+      assertThat(walk.calls.run(apply, killed)).isFalse();
 
-          assertSucceeds(walk, apply);
-        });
+      assertSucceeds(walk, apply);
+    });
   }
 
   @Test
   void needsMatchingApprovalOnlyForRisks() {
-    assertNoViolations(
-        walk -> {
-          Edit topic =
-              new Edit("a new topic", spec -> spec.editTopic("invoices", one -> one.partitions(1)));
-          assertSucceeds(walk, walk.commands.applyOutdated(topic));
-          assertThat(walk.calls.run(walk.commands.applyOutdated(MORE_PARTITIONS))).isFalse();
-        });
+    assertNoViolations(walk -> {
+      Edit topic =
+          new Edit("a new topic", spec -> spec.editTopic("invoices", one -> one.partitions(1)));
+      assertSucceeds(walk, walk.commands.applyOutdated(topic));
+      assertThat(walk.calls.run(walk.commands.applyOutdated(MORE_PARTITIONS))).isFalse();
+    });
   }
 }

@@ -368,11 +368,8 @@ class ConsentSimulationTest {
   }
 
   private List<AclBinding> acls(String user) {
-    return simulation.read(
-        () ->
-            kafka.acls.stream()
-                .filter(acl -> acl.entry().principal().equals("User:" + user))
-                .toList());
+    return simulation.read(() ->
+        kafka.acls.stream().filter(acl -> acl.entry().principal().equals("User:" + user)).toList());
   }
 
   private static boolean isDenial(AclBinding acl) {

@@ -40,13 +40,12 @@ class DeployedSimulationTest {
   private final ClusterSpec spec =
       cluster(Layout.CLUSTER)
           .zookeeper(1)
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(1)
-                      .storage(StorageSpec.ephemeral())
-                      .setting("ssl.keystore.password", "swordfish")
-                      .pod(pod -> pod.environment("GREETING", "marlin")))
+          .kafka(kafka ->
+              kafka
+                  .brokers(1)
+                  .storage(StorageSpec.ephemeral())
+                  .setting("ssl.keystore.password", "swordfish")
+                  .pod(pod -> pod.environment("GREETING", "marlin")))
           .inNamespace(namespace)
           .build();
 

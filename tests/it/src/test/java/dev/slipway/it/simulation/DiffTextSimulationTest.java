@@ -37,12 +37,11 @@ class DiffTextSimulationTest {
   private final KubernetesTarget target = new Caller(simulation).target;
   private final ClusterSpec base =
       cluster(Layout.DEDICATED.spec(simulation.namespace))
-          .kraft(
-              kraft ->
-                  kraft
-                      .controllers(3)
-                      .storage("1Gi")
-                      .resources(resources -> resources.memory("1Gi").cpu("1")))
+          .kraft(kraft ->
+              kraft
+                  .controllers(3)
+                  .storage("1Gi")
+                  .resources(resources -> resources.memory("1Gi").cpu("1")))
           .kafka(kafka -> kafka.resources(resources -> resources.memory("2Gi").cpu("1")))
           .build();
 
@@ -73,25 +72,23 @@ class DiffTextSimulationTest {
         "monitoring-added.txt",
         text(
             cluster(base)
-                .monitoring(
-                    monitoring ->
-                        monitoring
-                            .consumerLag()
-                            .dashboards()
-                            .prometheus(
-                                server -> server.storage("1Gi").alertAfter(Duration.ofMinutes(10))))
+                .monitoring(monitoring ->
+                    monitoring
+                        .consumerLag()
+                        .dashboards()
+                        .prometheus(
+                            server -> server.storage("1Gi").alertAfter(Duration.ofMinutes(10))))
                 .build()));
     texts.put(
         "risky-topic-change.txt",
         text(
             cluster(base)
-                .kafka(
-                    kafka ->
-                        kafka
-                            .topic(
-                                "orders",
-                                topic -> topic.partitions(6).setting("retention.ms", "600000"))
-                            .topic("refunds"))
+                .kafka(kafka ->
+                    kafka
+                        .topic(
+                            "orders",
+                            topic -> topic.partitions(6).setting("retention.ms", "600000"))
+                        .topic("refunds"))
                 .build()));
     texts.put(
         "scaling-with-upgrade.txt",
@@ -100,13 +97,12 @@ class DiffTextSimulationTest {
         "security-added.txt",
         text(
             cluster(base)
-                .secured(
-                    security ->
-                        security
-                            .listener(
-                                "client",
-                                listener -> listener.authentication(Authentication.SCRAM_SHA_512))
-                            .user("checkout", user -> user.produce("orders")))
+                .secured(security ->
+                    security
+                        .listener(
+                            "client",
+                            listener -> listener.authentication(Authentication.SCRAM_SHA_512))
+                        .user("checkout", user -> user.produce("orders")))
                 .build()));
     texts.put(
         "removed-setting.txt", text(MigrationCopies.withoutSetting(base, "log.retention.ms")));
@@ -114,12 +110,10 @@ class DiffTextSimulationTest {
         "30-brokers-2000-topics.txt",
         text(
             cluster(base)
-                .kafka(
-                    kafka -> {
-                      kafka.brokers(30);
-                      IntStream.range(1000, 3000)
-                          .forEach(number -> kafka.topic("events-" + number));
-                    })
+                .kafka(kafka -> {
+                  kafka.brokers(30);
+                  IntStream.range(1000, 3000).forEach(number -> kafka.topic("events-" + number));
+                })
                 .expose(loadBalancerPerBroker().openToAll())
                 .build()));
 
@@ -170,12 +164,11 @@ class DiffTextSimulationTest {
     String text = text(next);
 
     assertThat(users)
-        .allSatisfy(
-            name ->
-                assertThat(text)
-                    .contains(
-                        "+ security.users[" + name + "]: consumes [payments]\n",
-                        "+ ACL of " + name + ": allow READ on TOPIC payments\n"));
+        .allSatisfy(name ->
+            assertThat(text)
+                .contains(
+                    "+ security.users[" + name + "]: consumes [payments]\n",
+                    "+ ACL of " + name + ": allow READ on TOPIC payments\n"));
   }
 
   @Test
@@ -207,15 +200,14 @@ class DiffTextSimulationTest {
   private ClusterSpec tutorial(int partitions, String retention) {
     return cluster(Layout.CLUSTER)
         .kraft()
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .storage("1Gi")
-                    .resources(resources -> resources.memory("1Gi").cpu("100m"))
-                    .topic(
-                        "orders",
-                        topic -> topic.partitions(partitions).setting("retention.ms", retention)))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .storage("1Gi")
+                .resources(resources -> resources.memory("1Gi").cpu("100m"))
+                .topic(
+                    "orders",
+                    topic -> topic.partitions(partitions).setting("retention.ms", retention)))
         .secured(security -> security.user("checkout", user -> user.produce("orders")))
         .inNamespace(simulation.namespace)
         .build();

@@ -99,10 +99,9 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
         .admin()
         .createTopics(
             spec.kafka().topics().stream()
-                .map(
-                    topic ->
-                        new NewTopic(topic.name(), topic.partitions(), (short) 3)
-                            .configs(topic.settings()))
+                .map(topic ->
+                    new NewTopic(topic.name(), topic.partitions(), (short) 3)
+                        .configs(topic.settings()))
                 .toList());
     return new ForeignRelease(
         simulation,

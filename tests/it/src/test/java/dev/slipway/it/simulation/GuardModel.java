@@ -92,10 +92,9 @@ final class GuardModel implements BrokerVolume, Peers {
 
   private Map<String, TopicModel.Partition> named() {
     Map<String, TopicModel.Partition> named = new HashMap<>();
-    kafka.topics.forEach(
-        (name, topic) ->
-            IntStream.range(0, topic.partitions.size())
-                .forEach(number -> named.put(name + "-" + number, topic.partitions.get(number))));
+    kafka.topics.forEach((name, topic) ->
+        IntStream.range(0, topic.partitions.size())
+            .forEach(number -> named.put(name + "-" + number, topic.partitions.get(number))));
     return named;
   }
 
@@ -128,15 +127,14 @@ final class GuardModel implements BrokerVolume, Peers {
       return Optional.empty();
     }
     List<PartitionState> partitions = new ArrayList<>();
-    kafka.topics.forEach(
-        (name, topic) -> {
-          for (int number = 0; number < topic.partitions.size(); number++) {
-            TopicModel.Partition one = topic.partitions.get(number);
-            partitions.add(
-                new PartitionState(
-                    name, number, Optional.empty(), one.leader, one.replicas, one.inSync));
-          }
-        });
+    kafka.topics.forEach((name, topic) -> {
+      for (int number = 0; number < topic.partitions.size(); number++) {
+        TopicModel.Partition one = topic.partitions.get(number);
+        partitions.add(
+            new PartitionState(
+                name, number, Optional.empty(), one.leader, one.replicas, one.inSync));
+      }
+    });
     return Optional.of(
         new ClusterView(
             Stream.concat(
@@ -149,14 +147,13 @@ final class GuardModel implements BrokerVolume, Peers {
   @Override
   public List<PartitionState> withElections(List<PartitionState> partitions) {
     return partitions.stream()
-        .map(
-            one ->
-                one.withElection(
-                    List.of(),
-                    Boolean.parseBoolean(
-                        kafka
-                            .settings(Objects.requireNonNull(kafka.topics.get(one.topic())))
-                            .get("unclean.leader.election.enable"))))
+        .map(one ->
+            one.withElection(
+                List.of(),
+                Boolean.parseBoolean(
+                    kafka
+                        .settings(Objects.requireNonNull(kafka.topics.get(one.topic())))
+                        .get("unclean.leader.election.enable"))))
         .toList();
   }
 
@@ -180,9 +177,8 @@ final class GuardModel implements BrokerVolume, Peers {
                 .mounted
                 .getOrDefault("brokers-with-data", "")
                 .lines()
-                .noneMatch(
-                    pod ->
-                        !pod.equals(broker.pod) && broker.mounted.containsKey(pod + ".properties"))
+                .noneMatch(pod ->
+                    !pod.equals(broker.pod) && broker.mounted.containsKey(pod + ".properties"))
             || kafka.waitingVoters.stream().anyMatch(pod -> !pod.equals(broker.pod))
             || !kafka.processes(node -> node.isZooKeeper() || node.isController()).isEmpty());
   }

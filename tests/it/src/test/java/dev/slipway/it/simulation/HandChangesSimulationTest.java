@@ -77,12 +77,11 @@ class HandChangesSimulationTest {
   @Test
   void leavesRetentionUntilItIsNamed() {
     target.deploy(spec).close();
-    byHand(
-        () -> {
-          orders().putAll(Map.of(RETENTION, MONTH));
-          kafka.dynamic("").put(OF_BROKERS, MONTH);
-          topic("audit").put(RETENTION, DAY);
-        });
+    byHand(() -> {
+      orders().putAll(Map.of(RETENTION, MONTH));
+      kafka.dynamic("").put(OF_BROKERS, MONTH);
+      topic("audit").put(RETENTION, DAY);
+    });
 
     target.deploy(spec).close();
 
@@ -163,9 +162,8 @@ class HandChangesSimulationTest {
         .containsExactly(HOUR, DAY);
     assertThat(target.diff(spec).isEmpty()).isTrue();
     assertThat(simulation.kubernetes.claims.values())
-        .noneMatch(
-            claim ->
-                claim.getMetadata().getAnnotations().containsKey("slipway.dev/specified-values"));
+        .noneMatch(claim ->
+            claim.getMetadata().getAnnotations().containsKey("slipway.dev/specified-values"));
   }
 
   @Test
@@ -186,11 +184,10 @@ class HandChangesSimulationTest {
   @Test
   void keepsDefaultThatValuesOfSingleBrokersHide() {
     target.deploy(spec).close();
-    byHand(
-        () -> {
-          kafka.dynamic("").put(OF_BROKERS, MONTH);
-          List.of("0", "1", "2").forEach(id -> kafka.dynamic(id).put(OF_BROKERS, "-1"));
-        });
+    byHand(() -> {
+      kafka.dynamic("").put(OF_BROKERS, MONTH);
+      List.of("0", "1", "2").forEach(id -> kafka.dynamic(id).put(OF_BROKERS, "-1"));
+    });
 
     delete();
     target.deploy(spec).close();
@@ -216,11 +213,10 @@ class HandChangesSimulationTest {
   @ValueSource(booleans = {false, true})
   void givesInheritingTopicOwnValueOnlyIfDefaultFalls(boolean falls) {
     target.deploy(spec).close();
-    byHand(
-        () -> {
-          kafka.dynamic("").put(OF_BROKERS, MONTH);
-          orders().remove(RETENTION);
-        });
+    byHand(() -> {
+      kafka.dynamic("").put(OF_BROKERS, MONTH);
+      orders().remove(RETENTION);
+    });
 
     target
         .deploy(
@@ -284,16 +280,12 @@ class HandChangesSimulationTest {
     target.deploy(secured).close();
     byHand(() -> kafka.acls.addAll(List.of(DENIAL, granted)));
 
-    update(
-        all ->
-            cluster(all)
-                .secured(
-                    one ->
-                        one.quota(
-                                quota ->
-                                    quota.clientId("batch").limit("producer_byte_rate", "1024"))
-                            .acl(acl -> acl.topic("prices").allow(AclSpec.Operation.READ)))
-                .build());
+    update(all ->
+        cluster(all)
+            .secured(one ->
+                one.quota(quota -> quota.clientId("batch").limit("producer_byte_rate", "1024"))
+                    .acl(acl -> acl.topic("prices").allow(AclSpec.Operation.READ)))
+            .build());
     assertThat(kafka.acls)
         .contains(DENIAL, granted)
         .anyMatch(acl -> acl.entry().principal().equals("User:*"));
@@ -329,11 +321,10 @@ class HandChangesSimulationTest {
         .close();
     byHand(() -> orders().put(KafkaModel.MINIMUM, "3"));
 
-    assertThatThrownBy(
-            () ->
-                update(
-                    all -> all.editTopic("orders", topic -> topic.setting(RETENTION, DAY)),
-                    Risk.Kind.DELETES_DATA))
+    assertThatThrownBy(() ->
+            update(
+                all -> all.editTopic("orders", topic -> topic.setting(RETENTION, DAY)),
+                Risk.Kind.DELETES_DATA))
         .satisfies(hasCode(FailureCode.NOT_APPROVED))
         .hasMessageContainingAll(
             "would also undo changes by hand", "orders min.insync.replicas 3 → 2");
@@ -358,10 +349,9 @@ class HandChangesSimulationTest {
     }
     Caller killed = new Caller(simulation);
     killed.before("pods/shop-broker-1", killed::kill);
-    assertThatThrownBy(
-            () ->
-                killed.target.update(
-                    Layout.CLUSTER, simulation.namespace, change, Risk.Kind.IRREVERSIBLE))
+    assertThatThrownBy(() ->
+            killed.target.update(
+                Layout.CLUSTER, simulation.namespace, change, Risk.Kind.IRREVERSIBLE))
         .isInstanceOf(Caller.Killed.class);
     simulation.expireLease();
     assertThat(
@@ -383,13 +373,9 @@ class HandChangesSimulationTest {
     target.deploy(Pair.UPGRADE.before.apply(base)).close();
     Caller killed = new Caller(simulation);
     killed.before("pods/shop-broker-1", killed::kill);
-    assertThatThrownBy(
-            () ->
-                killed.target.update(
-                    Layout.CLUSTER,
-                    simulation.namespace,
-                    Pair.UPGRADE.after,
-                    Risk.Kind.IRREVERSIBLE))
+    assertThatThrownBy(() ->
+            killed.target.update(
+                Layout.CLUSTER, simulation.namespace, Pair.UPGRADE.after, Risk.Kind.IRREVERSIBLE))
         .isInstanceOf(Caller.Killed.class);
     simulation.expireLease();
 
@@ -409,11 +395,10 @@ class HandChangesSimulationTest {
             "720");
     target.deploy(old).close();
     // An earlier version has started them without the retention in milliseconds.
-    byHand(
-        () -> {
-          kafka.dynamic("").remove(OF_BROKERS);
-          kafka.brokers().forEach(broker -> broker.file.remove(OF_BROKERS));
-        });
+    byHand(() -> {
+      kafka.dynamic("").remove(OF_BROKERS);
+      kafka.brokers().forEach(broker -> broker.file.remove(OF_BROKERS));
+    });
 
     target.deploy(Pair.setting(old, "log.retention.bytes", "2000000000")).close();
 
@@ -429,11 +414,10 @@ class HandChangesSimulationTest {
         .close();
     Condition.BROKER_DOWN.begin(simulation, Layout.COMBINED);
 
-    assertThatThrownBy(
-            () ->
-                target
-                    .readyWithin(Duration.ofSeconds(2))
-                    .update(Layout.CLUSTER, simulation.namespace, Pair.BUFFER.after))
+    assertThatThrownBy(() ->
+            target
+                .readyWithin(Duration.ofSeconds(2))
+                .update(Layout.CLUSTER, simulation.namespace, Pair.BUFFER.after))
         .isInstanceOfSatisfying(
             NotReadyException.class, failure -> assertThat(failure.failures()).isNotEmpty())
         .hasMessageContaining("use holdBeforeFinalizing()");

@@ -51,11 +51,10 @@ class IdentitiesSimulationTest {
   private final KubernetesTarget target = new Caller(simulation).target;
   private final ClusterSpec secured =
       cluster(Layout.COMBINED.spec(namespace))
-          .secured(
-              security ->
-                  security
-                      .user("ann", user -> user.write("orders"))
-                      .user("bob", user -> user.write("orders")))
+          .secured(security ->
+              security
+                  .user("ann", user -> user.write("orders"))
+                  .user("bob", user -> user.write("orders")))
           .build();
 
   @BeforeAll
@@ -108,17 +107,12 @@ class IdentitiesSimulationTest {
         cluster(Layout.COMBINED.spec(namespace))
             .listener("staff", 9094)
             .listener("b2b", 9095)
-            .secured(
-                security ->
-                    security
-                        .listener("staff", listener -> listener.oauth(provider(COMPANY)))
-                        .listener("b2b", listener -> listener.oauth(provider(PARTNER)))
-                        .user(
-                            "ann",
-                            user -> user.authentication(Authentication.OAUTH).write("orders"))
-                        .user(
-                            "bob",
-                            user -> user.authentication(Authentication.OAUTH).write("audit")))
+            .secured(security ->
+                security
+                    .listener("staff", listener -> listener.oauth(provider(COMPANY)))
+                    .listener("b2b", listener -> listener.oauth(provider(PARTNER)))
+                    .user("ann", user -> user.authentication(Authentication.OAUTH).write("orders"))
+                    .user("bob", user -> user.authentication(Authentication.OAUTH).write("audit")))
             .build();
     target.deploy(spec).close();
     assertThat(secret("shop-user-bob"))
@@ -156,19 +150,16 @@ class IdentitiesSimulationTest {
     Secret files = client.secrets().inNamespace(namespace).withName("shop-broker").require();
     List<ManagedFieldsEntry> managers = files.getMetadata().getManagedFields();
     SecretData.texts(files)
-        .forEach(
-            (name, text) -> {
-              if (name.endsWith(ContainerLayout.BROKER_FILE)) {
-                String former =
-                    text.replace(ProviderTokens.QUALIFYING_HANDLER, ProviderTokens.HANDLER);
-                files
-                    .getData()
-                    .put(
-                        name,
-                        Base64.getEncoder()
-                            .encodeToString(former.getBytes(StandardCharsets.UTF_8)));
-              }
-            });
+        .forEach((name, text) -> {
+          if (name.endsWith(ContainerLayout.BROKER_FILE)) {
+            String former = text.replace(ProviderTokens.QUALIFYING_HANDLER, ProviderTokens.HANDLER);
+            files
+                .getData()
+                .put(
+                    name,
+                    Base64.getEncoder().encodeToString(former.getBytes(StandardCharsets.UTF_8)));
+          }
+        });
     Secret changed = client.resource(files).update();
     changed.getMetadata().setManagedFields(managers);
     client.resource(changed).update();

@@ -247,11 +247,10 @@ class IncidentsSimulationTest {
             IntStream.range(0, 3)
                 .forEach(id -> kubernetes.failProbeAfterLongRun("shop-broker-" + id)));
 
-    assertThatThrownBy(
-            () ->
-                target
-                    .readyWithin(Duration.ofSeconds(3))
-                    .deploy(withCpuOfVoters(spec, Layout.COMBINED, "1")))
+    assertThatThrownBy(() ->
+            target
+                .readyWithin(Duration.ofSeconds(3))
+                .deploy(withCpuOfVoters(spec, Layout.COMBINED, "1")))
         .isInstanceOf(NotReadyException.class);
 
     assertThat(kubernetes.restarted).isEmpty();
@@ -307,12 +306,11 @@ class IncidentsSimulationTest {
         () -> hasMessage("all topics exist"));
 
     target
-        .progress(
-            event -> {
-              if (event.phase().equals("volumes")) {
-                simulation.change("it accepts", () -> kubernetes.growsVolumes = true);
-              }
-            })
+        .progress(event -> {
+          if (event.phase().equals("volumes")) {
+            simulation.change("it accepts", () -> kubernetes.growsVolumes = true);
+          }
+        })
         .deploy(Pair.LARGER_VOLUMES.after.apply(spec))
         .close();
 

@@ -109,23 +109,21 @@ final class Invariants {
   /** Checks that each broker protects each topic as well as one of the specifications does. */
   private void checkSettings() {
     for (ServerProcess broker : kafka.brokers()) {
-      kafka.topics.forEach(
-          (name, topic) -> {
-            if (!name.equals(ClusterPlan.PROBE_TOPIC)) {
-              Protection.of(kafka.settings(broker), topic.settings)
-                  .weakerThanAll(specs.stream().map(spec -> Protection.of(spec, name)).toList())
-                  .forEach(
-                      aspect ->
-                          simulation.require(
-                              false,
-                              name
-                                  + " has a weaker "
-                                  + aspect
-                                  + " on "
-                                  + broker.pod
-                                  + " than in both specifications"));
-            }
-          });
+      kafka.topics.forEach((name, topic) -> {
+        if (!name.equals(ClusterPlan.PROBE_TOPIC)) {
+          Protection.of(kafka.settings(broker), topic.settings)
+              .weakerThanAll(specs.stream().map(spec -> Protection.of(spec, name)).toList())
+              .forEach(aspect ->
+                  simulation.require(
+                      false,
+                      name
+                          + " has a weaker "
+                          + aspect
+                          + " on "
+                          + broker.pod
+                          + " than in both specifications"));
+        }
+      });
     }
   }
 
@@ -142,13 +140,11 @@ final class Invariants {
             kafka.brokers().stream()
                 .limit(1)
                 .filter(controller -> !controller.usesKraft())
-                .map(
-                    controller ->
-                        controller.file.getOrDefault(ServerProcess.PROTOCOL, controller.release())))
-        .forEach(
-            used ->
-                simulation.require(
-                    used.compareTo(latest) <= 0, "the upgrade to " + used + " is finalized"));
+                .map(controller ->
+                    controller.file.getOrDefault(ServerProcess.PROTOCOL, controller.release())))
+        .forEach(used ->
+            simulation.require(
+                used.compareTo(latest) <= 0, "the upgrade to " + used + " is finalized"));
   }
 
   private void checkQuorum() {
@@ -179,20 +175,18 @@ final class Invariants {
 
   /** Checks that a partition that has had its minimum of replicas in sync keeps it. */
   private void checkPartitions() {
-    kafka.topics.forEach(
-        (name, topic) -> {
-          int minimum =
-              Integer.parseInt(kafka.settings(topic).getOrDefault(KafkaModel.MINIMUM, "1"));
-          for (TopicModel.Partition partition : topic.partitions) {
-            if (partition.leader >= 0 && partition.inSync.size() >= minimum) {
-              writable.add(partition);
-            } else {
-              simulation.require(
-                  !writable.contains(partition) || name.equals(ClusterPlan.PROBE_TOPIC),
-                  "a partition of " + name + " has fallen below its minimum");
-            }
-          }
-        });
+    kafka.topics.forEach((name, topic) -> {
+      int minimum = Integer.parseInt(kafka.settings(topic).getOrDefault(KafkaModel.MINIMUM, "1"));
+      for (TopicModel.Partition partition : topic.partitions) {
+        if (partition.leader >= 0 && partition.inSync.size() >= minimum) {
+          writable.add(partition);
+        } else {
+          simulation.require(
+              !writable.contains(partition) || name.equals(ClusterPlan.PROBE_TOPIC),
+              "a partition of " + name + " has fallen below its minimum");
+        }
+      }
+    });
   }
 
   /** Checks that the clients of listeners that stay reach each broker that they have reached. */

@@ -77,42 +77,38 @@ final class IrreversibleJudge {
   /** Judges what has happened since the last event. */
   void check(boolean isByHand) {
     amounts()
-        .forEach(
-            (amount, value) -> {
-              simulation.require(
-                  isByHand || value <= limits.getOrDefault(amount, value),
-                  "nobody has asked to raise " + amount + " to " + value);
-              raise(amount, value);
-            });
+        .forEach((amount, value) -> {
+          simulation.require(
+              isByHand || value <= limits.getOrDefault(amount, value),
+              "nobody has asked to raise " + amount + " to " + value);
+          raise(amount, value);
+        });
     Map<Object, String> now = new HashMap<>();
     kafka.topics.forEach((name, topic) -> now.put(topic, "topic " + name));
     simulation.kubernetes.claims.forEach(
         (name, claim) -> now.put(claim.getMetadata().getUid(), "volume " + name));
-    existing.forEach(
-        (identity, name) ->
-            simulation.require(
-                now.containsKey(identity)
-                    || isByHand
-                    || mayDelete.test(name)
-                    || name.startsWith("topic __"),
-                "nobody has asked to delete " + name));
+    existing.forEach((identity, name) ->
+        simulation.require(
+            now.containsKey(identity)
+                || isByHand
+                || mayDelete.test(name)
+                || name.startsWith("topic __"),
+            "nobody has asked to delete " + name));
     existing = now;
   }
 
   private Map<String, Long> amounts() {
     Map<String, Long> amounts = new HashMap<>();
-    kafka.topics.forEach(
-        (name, topic) -> {
-          if (!name.startsWith("__")) {
-            amounts.put("the partitions of " + name, (long) topic.partitions.size());
-          }
-        });
+    kafka.topics.forEach((name, topic) -> {
+      if (!name.startsWith("__")) {
+        amounts.put("the partitions of " + name, (long) topic.partitions.size());
+      }
+    });
     simulation.kubernetes.claims.values().stream()
         .map(claim -> claim.getSpec().getResources().getRequests().get("storage"))
-        .forEach(
-            size ->
-                amounts.merge(
-                    "the size of a volume", size.getNumericalAmount().longValue(), Math::max));
+        .forEach(size ->
+            amounts.merge(
+                "the size of a volume", size.getNumericalAmount().longValue(), Math::max));
     Stream.concat(
             kafka.isLedByKraft
                 ? KafkaReleases.ofLevel(kafka.features.getOrDefault("metadata.version", (short) 0))

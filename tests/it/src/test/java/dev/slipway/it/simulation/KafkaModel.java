@@ -184,19 +184,17 @@ final class KafkaModel {
   private boolean discardsRecords(int broker, TopicModel.Partition partition) {
     return partition.dependsOn(broker)
         && partition.replicas.stream()
-            .anyMatch(
-                other ->
-                    broker(other).isPresent()
-                        && partition.ends.getOrDefault(other, 0L)
-                            > partition.ends.getOrDefault(broker, 0L));
+            .anyMatch(other ->
+                broker(other).isPresent()
+                    && partition.ends.getOrDefault(other, 0L)
+                        > partition.ends.getOrDefault(broker, 0L));
   }
 
   Set<RaftVoterEndpoint> endpoints(ServerProcess controller) {
     Set<RaftVoterEndpoint> endpoints = new HashSet<>();
     listeners(controller, "listeners")
-        .forEach(
-            (name, address) ->
-                endpoints.add(new RaftVoterEndpoint(name, controller.pod, port(address))));
+        .forEach((name, address) ->
+            endpoints.add(new RaftVoterEndpoint(name, controller.pod, port(address))));
     return endpoints;
   }
 
@@ -247,11 +245,10 @@ final class KafkaModel {
     }
     for (ServerProcess broker : brokers()) {
       Map<String, String> ofBroker = settings(broker);
-      topics.forEach(
-          (name, topic) -> {
-            Cleanup cleanup = Cleanup.of(ofBroker, topic.settings);
-            topic.partitions.forEach(one -> deleteExpired(name, one, broker.id(), cleanup));
-          });
+      topics.forEach((name, topic) -> {
+        Cleanup cleanup = Cleanup.of(ofBroker, topic.settings);
+        topic.partitions.forEach(one -> deleteExpired(name, one, broker.id(), cleanup));
+      });
     }
   }
 
@@ -302,12 +299,11 @@ final class KafkaModel {
         && (!process.isBroker()
             || (process.isRegistered
                 && partitions()
-                    .noneMatch(
-                        partition ->
-                            partition.leader >= 0
-                                && partition.replicas.contains(process.id())
-                                && !partition.adding.contains(process.id())
-                                && !partition.inSync.contains(process.id()))));
+                    .noneMatch(partition ->
+                        partition.leader >= 0
+                            && partition.replicas.contains(process.id())
+                            && !partition.adding.contains(process.id())
+                            && !partition.inSync.contains(process.id()))));
   }
 
   /** Checks whether the quorum serves that a server uses or belongs to. */
@@ -322,9 +318,8 @@ final class KafkaModel {
     Set<Integer> members = server.members();
     return members.isEmpty()
         || 2
-                * processes(
-                        other ->
-                            other.isZooKeeper() && members.contains(other.id()) && follows(other))
+                * processes(other ->
+                        other.isZooKeeper() && members.contains(other.id()) && follows(other))
                     .size()
             > members.size();
   }

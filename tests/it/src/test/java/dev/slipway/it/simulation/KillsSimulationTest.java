@@ -27,11 +27,10 @@ class KillsSimulationTest {
     Cases cases = new Cases(API::client);
     return Stream.of(Pair.values())
         .map(pair -> new Case(pair, pair.usualLayout(), Condition.HEALTHY, Fault.NONE))
-        .flatMap(
-            one ->
-                cases
-                    .endsOfSimilarWrites(one)
-                    .mapToObj(write -> one.with(new Fault(Fault.Kind.KILL, write))))
+        .flatMap(one ->
+            cases
+                .endsOfSimilarWrites(one)
+                .mapToObj(write -> one.with(new Fault(Fault.Kind.KILL, write))))
         .filter(one -> one.toString().matches(System.getProperty("simulation.kills", ".*")))
         .map(one -> dynamicTest(one.toString(), () -> cases.run(one)));
   }

@@ -234,7 +234,8 @@ final class KubernetesModel {
     String status =
         """
         {"status":{"startTime":"2026-01-01T00:00:00Z",
-        "conditions":[{"type":"Ready","status":"False","lastTransitionTime":"2026-01-02T00:00:00Z"}]}}""";
+        "conditions":[{"type":"Ready","status":"False","lastTransitionTime":"2026-01-02T00:00:00Z"}]}}\
+        """;
     pods.put(pod, client.resource(pods.get(pod)).subresource("status").patch(MERGE, status));
   }
 
@@ -265,13 +266,12 @@ final class KubernetesModel {
   private boolean growVolumes() {
     List<PersistentVolumeClaim> small =
         claims.values().stream()
-            .filter(
-                claim ->
-                    !failingClasses.contains(claim.getSpec().getStorageClassName())
-                        && !claim
-                            .getStatus()
-                            .getCapacity()
-                            .equals(claim.getSpec().getResources().getRequests()))
+            .filter(claim ->
+                !failingClasses.contains(claim.getSpec().getStorageClassName())
+                    && !claim
+                        .getStatus()
+                        .getCapacity()
+                        .equals(claim.getSpec().getResources().getRequests()))
             .toList();
     for (PersistentVolumeClaim claim : small) {
       claims.put(name(claim), bind(claim));
@@ -299,11 +299,10 @@ final class KubernetesModel {
   private boolean assignAddresses() {
     List<Service> waiting =
         services.values().stream()
-            .filter(
-                service ->
-                    assignsAddresses
-                        && "LoadBalancer".equals(service.getSpec().getType())
-                        && ingress(service).isEmpty())
+            .filter(service ->
+                assignsAddresses
+                    && "LoadBalancer".equals(service.getSpec().getType())
+                    && ingress(service).isEmpty())
             .toList();
     for (Service service : waiting) {
       String status =
@@ -348,11 +347,10 @@ final class KubernetesModel {
     }
     return pods.values().stream()
         .filter(pod -> address.host().equals(nodeAddress(name(pod))))
-        .flatMap(
-            pod ->
-                pod.getSpec().getContainers().get(0).getPorts().stream()
-                    .filter(port -> Objects.equals(port.getHostPort(), address.port()))
-                    .map(port -> new PodPort(name(pod), port.getContainerPort())))
+        .flatMap(pod ->
+            pod.getSpec().getContainers().get(0).getPorts().stream()
+                .filter(port -> Objects.equals(port.getHostPort(), address.port()))
+                .map(port -> new PodPort(name(pod), port.getContainerPort())))
         .findFirst();
   }
 
@@ -445,19 +443,17 @@ final class KubernetesModel {
   private boolean removePods() {
     List<Pod> ended =
         pods.values().stream()
-            .filter(
-                pod -> {
-                  int last = name(pod).lastIndexOf('-');
-                  String owner = name(pod).substring(0, last);
-                  StatefulSet set = sets.get(owner);
-                  if (pod.isMarkedForDeletion() || orphaning.contains(owner)) {
-                    return pod.isMarkedForDeletion();
-                  }
-                  return set == null
-                      || set.isMarkedForDeletion()
-                      || Integer.parseInt(name(pod).substring(last + 1))
-                          >= set.getSpec().getReplicas();
-                })
+            .filter(pod -> {
+              int last = name(pod).lastIndexOf('-');
+              String owner = name(pod).substring(0, last);
+              StatefulSet set = sets.get(owner);
+              if (pod.isMarkedForDeletion() || orphaning.contains(owner)) {
+                return pod.isMarkedForDeletion();
+              }
+              return set == null
+                  || set.isMarkedForDeletion()
+                  || Integer.parseInt(name(pod).substring(last + 1)) >= set.getSpec().getReplicas();
+            })
             .toList();
     ended.forEach(pod -> removePod(name(pod)));
     // A pod that is removed and added again later hasn't restarted.
@@ -478,10 +474,9 @@ final class KubernetesModel {
   private boolean deleteVolumes() {
     List<PersistentVolumeClaim> unused =
         claims.values().stream()
-            .filter(
-                claim ->
-                    claim.isMarkedForDeletion()
-                        && pods.keySet().stream().noneMatch(name(claim)::endsWith))
+            .filter(claim ->
+                claim.isMarkedForDeletion()
+                    && pods.keySet().stream().noneMatch(name(claim)::endsWith))
             .toList();
     for (PersistentVolumeClaim claim : unused) {
       removeFinalizers(claim);
@@ -499,11 +494,10 @@ final class KubernetesModel {
   private boolean collectGarbage() {
     List<StatefulSet> ended =
         sets.values().stream()
-            .filter(
-                set ->
-                    set.isMarkedForDeletion()
-                        && (orphaning.contains(name(set))
-                            || pods.keySet().stream().noneMatch(pod -> pod.startsWith(name(set)))))
+            .filter(set ->
+                set.isMarkedForDeletion()
+                    && (orphaning.contains(name(set))
+                        || pods.keySet().stream().noneMatch(pod -> pod.startsWith(name(set)))))
             .toList();
     ended.forEach(this::removeFinalizers);
     return sets.values().removeAll(ended);
@@ -602,7 +596,8 @@ final class KubernetesModel {
     String status =
         """
         {"status":{"phase":"Running","hostIP":"%s","conditions":[{"type":"Ready","status":"%s"}],
-        "containerStatuses":[{"name":"%s","ready":%s,"restartCount":%d,"image":"","imageID":"","state":%s}]}}"""
+        "containerStatuses":[{"name":"%s","ready":%s,"restartCount":%d,"image":"","imageID":"","state":%s}]}}\
+        """
             .formatted(
                 pod.getSpec().getNodeName().replace("node", NODE_ADDRESSES),
                 isReady ? "True" : "False",

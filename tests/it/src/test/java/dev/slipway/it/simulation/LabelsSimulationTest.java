@@ -89,14 +89,13 @@ class LabelsSimulationTest {
                     .build()))
         .hasSize(12)
         .extracting(Change::why)
-        .allSatisfy(
-            why ->
-                assertThat(why)
-                    .contains(
-                        "label team a → b",
-                        "label cost (none) → 7",
-                        "label tier",
-                        "annotation request 1 → 2"));
+        .allSatisfy(why ->
+            assertThat(why)
+                .contains(
+                    "label team a → b",
+                    "label cost (none) → 7",
+                    "label tier",
+                    "annotation request 1 → 2"));
     deploy(base);
 
     assertThat(objects())
@@ -162,9 +161,8 @@ class LabelsSimulationTest {
                         .kafka(kafka -> kafka.pod(pod -> pod.label("team", "b")))
                         .build())
                 .changes())
-        .anyMatch(
-            change ->
-                change.action() == Action.RESTART && change.object().equals("Pod shop-broker-0"));
+        .anyMatch(change ->
+            change.action() == Action.RESTART && change.object().equals("Pod shop-broker-0"));
     deploy(
         cluster(larger)
             .kafka(kafka -> kafka.pod(pod -> pod.label("inject", "yes")))
@@ -185,10 +183,9 @@ class LabelsSimulationTest {
             .unmarshal(Files.readString(Path.of("../../docs/kubernetes-role.yaml")), Role.class);
     assertThat(
             role.getRules()
-                .removeIf(
-                    rule ->
-                        rule.getResources().contains("pods")
-                            && rule.getVerbs().equals(List.of("patch"))))
+                .removeIf(rule ->
+                    rule.getResources().contains("pods")
+                        && rule.getVerbs().equals(List.of("patch"))))
         .isTrue();
     client.resource(role).inNamespace(namespace).create();
     client
@@ -288,27 +285,25 @@ class LabelsSimulationTest {
   private void assertMetadata(ClusterSpec spec) {
     assertThat(objects())
         .isNotEmpty()
-        .allSatisfy(
-            object -> {
-              ObjectMeta metadata = object.getMetadata();
-              metadata.getLabels().keySet().retainAll(Set.of("team", "tier", "cost"));
-              assertThat(metadata.getLabels()).as(metadata.getName()).isEqualTo(spec.labels());
-              assertThat(metadata.getAnnotations().get("request"))
-                  .as(metadata.getName())
-                  .isEqualTo(spec.annotations().get("request"));
-            });
+        .allSatisfy(object -> {
+          ObjectMeta metadata = object.getMetadata();
+          metadata.getLabels().keySet().retainAll(Set.of("team", "tier", "cost"));
+          assertThat(metadata.getLabels()).as(metadata.getName()).isEqualTo(spec.labels());
+          assertThat(metadata.getAnnotations().get("request"))
+              .as(metadata.getName())
+              .isEqualTo(spec.annotations().get("request"));
+        });
   }
 
   private void unlabelClaims() {
     objects().stream()
         .filter(PersistentVolumeClaim.class::isInstance)
-        .forEach(
-            claim ->
-                patch(
-                    claim,
-                    "{\"labels\":{\"team\":null,\"tier\":null},\"annotations\":{\"request\":null,\""
-                        + ClusterMetadata.KEYS
-                        + "\":null}}"));
+        .forEach(claim ->
+            patch(
+                claim,
+                "{\"labels\":{\"team\":null,\"tier\":null},\"annotations\":{\"request\":null,\""
+                    + ClusterMetadata.KEYS
+                    + "\":null}}"));
   }
 
   private void patch(HasMetadata object, String metadata) {

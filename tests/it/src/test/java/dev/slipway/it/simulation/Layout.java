@@ -26,15 +26,13 @@ enum Layout {
           case COMBINED -> named.kraft();
         };
     return withQuorum
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(3)
-                    .storage(persistent("1Gi"))
-                    .setting("log.retention.ms", "86400000")
-                    .topic(
-                        "orders", topic -> topic.partitions(3).setting("retention.ms", "3600000"))
-                    .topic("audit", topic -> topic.partitions(1).setting("retention.ms", "-1")))
+        .kafka(kafka ->
+            kafka
+                .brokers(3)
+                .storage(persistent("1Gi"))
+                .setting("log.retention.ms", "86400000")
+                .topic("orders", topic -> topic.partitions(3).setting("retention.ms", "3600000"))
+                .topic("audit", topic -> topic.partitions(1).setting("retention.ms", "-1")))
         .inNamespace(namespace)
         .build();
   }

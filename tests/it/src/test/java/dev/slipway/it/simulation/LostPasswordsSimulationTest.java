@@ -36,11 +36,10 @@ class LostPasswordsSimulationTest {
   private final ClusterSpec spec =
       cluster(Layout.COMBINED.spec(simulation.namespace))
           .expose(nodePortPerBroker())
-          .secured(
-              security ->
-                  security
-                      .listener("external", Authentication.SCRAM_SHA_512)
-                      .user("checkout", user -> user.produce("orders")))
+          .secured(security ->
+              security
+                  .listener("external", Authentication.SCRAM_SHA_512)
+                  .user("checkout", user -> user.produce("orders")))
           .build();
   private final ClusterSpec restarting =
       cluster(spec).kafka(brokers -> brokers.setting("queued.max.requests", "400")).build();
@@ -68,11 +67,10 @@ class LostPasswordsSimulationTest {
     List<Long> refusing = new CopyOnWriteArrayList<>();
 
     target
-        .progress(
-            event -> {
-              progress.add(event.message());
-              refusing.add(brokersWithout("checkout"));
-            })
+        .progress(event -> {
+          progress.add(event.message());
+          refusing.add(brokersWithout("checkout"));
+        })
         .deploy(restarting)
         .close();
 
@@ -124,10 +122,9 @@ class LostPasswordsSimulationTest {
   }
 
   private long brokersWithout(String user) {
-    return simulation.read(
-        () ->
-            kafka.running.values().stream()
-                .filter(broker -> broker.lostPasswords.contains(user))
-                .count());
+    return simulation.read(() ->
+        kafka.running.values().stream()
+            .filter(broker -> broker.lostPasswords.contains(user))
+            .count());
   }
 }

@@ -165,12 +165,11 @@ final class ModelAdmin {
       return respond(name, arguments);
     }
     Map<String, TopicModel> real = new TreeMap<>(kafka.topics);
-    kafka.topics.replaceAll(
-        (topic, model) -> {
-          TopicModel copy = new TopicModel();
-          copy.partitions.addAll(model.partitions);
-          return copy;
-        });
+    kafka.topics.replaceAll((topic, model) -> {
+      TopicModel copy = new TopicModel();
+      copy.partitions.addAll(model.partitions);
+      return copy;
+    });
     try {
       return respond(name, arguments);
     } finally {
@@ -288,9 +287,8 @@ final class ModelAdmin {
 
   private List<Node> nodes() {
     return kafka.brokers().stream()
-        .map(
-            broker ->
-                new Node(broker.id(), "broker-" + broker.id(), 9092, kafka.racks.get(broker.id())))
+        .map(broker ->
+            new Node(broker.id(), "broker-" + broker.id(), 9092, kafka.racks.get(broker.id())))
         .toList();
   }
 
@@ -430,17 +428,16 @@ final class ModelAdmin {
 
   private Map<TopicPartition, PartitionReassignment> reassignments() {
     Map<TopicPartition, PartitionReassignment> all = new HashMap<>();
-    kafka.topics.forEach(
-        (name, topic) -> {
-          for (TopicModel.Partition one : topic.partitions) {
-            if (!one.target.isEmpty()) {
-              all.put(
-                  new TopicPartition(name, topic.partitions.indexOf(one)),
-                  new PartitionReassignment(
-                      List.copyOf(one.replicas), List.copyOf(one.adding), one.removing()));
-            }
-          }
-        });
+    kafka.topics.forEach((name, topic) -> {
+      for (TopicModel.Partition one : topic.partitions) {
+        if (!one.target.isEmpty()) {
+          all.put(
+              new TopicPartition(name, topic.partitions.indexOf(one)),
+              new PartitionReassignment(
+                  List.copyOf(one.replicas), List.copyOf(one.adding), one.removing()));
+        }
+      }
+    });
     return all;
   }
 
@@ -456,9 +453,8 @@ final class ModelAdmin {
     List<Integer> target = request.get().targetReplicas();
     if (!partition.replicas.containsAll(target)
         && !target.stream()
-            .allMatch(
-                id ->
-                    kafka.isLedByKraft ? kafka.known.contains(id) : kafka.broker(id).isPresent())) {
+            .allMatch(id ->
+                kafka.isLedByKraft ? kafka.known.contains(id) : kafka.broker(id).isPresent())) {
       throw new InvalidReplicaAssignmentException(target.toString());
     }
     partition.reassign(target);
@@ -516,13 +512,11 @@ final class ModelAdmin {
       sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, defaults);
     }
     Map<String, List<ConfigEntry.ConfigSynonym>> synonyms = new TreeMap<>();
-    sources.forEach(
-        (source, settings) ->
-            settings.forEach(
-                (name, value) ->
-                    synonyms
-                        .computeIfAbsent(name, first -> new ArrayList<>())
-                        .add(create(ConfigEntry.ConfigSynonym.class, name, value, source))));
+    sources.forEach((source, settings) ->
+        settings.forEach((name, value) ->
+            synonyms
+                .computeIfAbsent(name, first -> new ArrayList<>())
+                .add(create(ConfigEntry.ConfigSynonym.class, name, value, source))));
     // A dynamic retention removes the other units from the settings that a broker uses.
     Set<String> removed =
         synonyms.getOrDefault("log.retention.ms", List.of()).stream()
@@ -531,17 +525,16 @@ final class ModelAdmin {
             : Set.of();
     return new Config(
         synonyms.values().stream()
-            .map(
-                all ->
-                    new ConfigEntry(
-                        all.get(0).name(),
-                        all.get(removed.contains(all.get(0).name()) ? all.size() - 1 : 0).value(),
-                        all.get(0).source(),
-                        false,
-                        false,
-                        all,
-                        ConfigEntry.ConfigType.STRING,
-                        ""))
+            .map(all ->
+                new ConfigEntry(
+                    all.get(0).name(),
+                    all.get(removed.contains(all.get(0).name()) ? all.size() - 1 : 0).value(),
+                    all.get(0).source(),
+                    false,
+                    false,
+                    all,
+                    ConfigEntry.ConfigType.STRING,
+                    ""))
             .toList());
   }
 
@@ -637,14 +630,13 @@ final class ModelAdmin {
           return create(QuorumInfo.ReplicaState.class, id, new Uuid(1, id), 1L, fetched, fetched);
         };
     Map<Integer, QuorumInfo.Node> nodes = new TreeMap<>();
-    kafka.voters.forEach(
-        id ->
-            nodes.put(
+    kafka.voters.forEach(id ->
+        nodes.put(
+            id,
+            create(
+                QuorumInfo.Node.class,
                 id,
-                create(
-                    QuorumInfo.Node.class,
-                    id,
-                    List.copyOf(kafka.voterEndpoints.getOrDefault(id, Set.of())))));
+                List.copyOf(kafka.voterEndpoints.getOrDefault(id, Set.of())))));
     // A leader stores its own addresses.
     for (ServerProcess process : kafka.processes(one -> one.isController() && one.id() == leader)) {
       nodes.put(
@@ -792,19 +784,17 @@ final class ModelAdmin {
 
   private Map<String, LogDirDescription> logDirs(int broker) {
     Map<TopicPartition, ReplicaInfo> replicas = new HashMap<>();
-    kafka.sizes.forEach(
-        (topic, bytes) -> {
-          List<TopicModel.Partition> partitions =
-              kafka.topics.getOrDefault(topic, new TopicModel()).partitions;
-          IntStream.range(0, partitions.size())
-              .filter(number -> partitions.get(number).replicas.contains(broker))
-              .forEach(
-                  number ->
-                      replicas.put(
-                          new TopicPartition(topic, number),
-                          new ReplicaInfo(
-                              partitions.get(number).lacksRecords(broker) ? 0 : bytes, 0, false)));
-        });
+    kafka.sizes.forEach((topic, bytes) -> {
+      List<TopicModel.Partition> partitions =
+          kafka.topics.getOrDefault(topic, new TopicModel()).partitions;
+      IntStream.range(0, partitions.size())
+          .filter(number -> partitions.get(number).replicas.contains(broker))
+          .forEach(number ->
+              replicas.put(
+                  new TopicPartition(topic, number),
+                  new ReplicaInfo(
+                      partitions.get(number).lacksRecords(broker) ? 0 : bytes, 0, false)));
+    });
     return Map.of("/data", new LogDirDescription(null, replicas));
   }
 }

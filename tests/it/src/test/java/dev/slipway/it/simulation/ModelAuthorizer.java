@@ -40,14 +40,13 @@ record ModelAuthorizer(Collection<AclBinding> acls, Map<String, String> settings
     }
     return acls.stream().noneMatch(acl -> denies(acl, principal, operation, topic))
         && acls.stream()
-            .anyMatch(
-                acl ->
-                    acl.entry().permissionType() == AclPermissionType.ALLOW
-                        && appliesTo(acl, principal, topic)
-                        && (has(acl, operation)
-                            || IMPLIED_BY
-                                .getOrDefault(operation, Set.of())
-                                .contains(acl.entry().operation())));
+            .anyMatch(acl ->
+                acl.entry().permissionType() == AclPermissionType.ALLOW
+                    && appliesTo(acl, principal, topic)
+                    && (has(acl, operation)
+                        || IMPLIED_BY
+                            .getOrDefault(operation, Set.of())
+                            .contains(acl.entry().operation())));
   }
 
   static boolean denies(AclBinding acl, String principal, AclOperation operation, String topic) {

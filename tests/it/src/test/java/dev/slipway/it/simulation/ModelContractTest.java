@@ -173,12 +173,8 @@ class ModelContractTest {
   private static void compare(Layout layout, NeedsKafka quorum) {
     ClusterSpec spec =
         quorum
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(3)
-                        .setting(RETENTION, "86400000")
-                        .setting(KafkaModel.MINIMUM, "2"))
+            .kafka(kafka ->
+                kafka.brokers(3).setting(RETENTION, "86400000").setting(KafkaModel.MINIMUM, "2"))
             .build();
     try (Deployment kafka = EmbeddedTarget.create().deploy(spec);
         Admin admin = Admin.create(kafka.clientSettings())) {

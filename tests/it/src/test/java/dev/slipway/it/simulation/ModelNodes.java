@@ -75,10 +75,9 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
             outcome ->
                 request.apply(
                     kafka().brokers().stream()
-                            .anyMatch(
-                                broker ->
-                                    accepts(broker, listener.port(), listener)
-                                        && kafka().hasQuorum(broker))
+                            .anyMatch(broker ->
+                                accepts(broker, listener.port(), listener)
+                                    && kafka().hasQuorum(broker))
                         ? outcome
                         : ModelAdmin.Outcome.LOST_REQUEST));
   }
@@ -92,69 +91,59 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
 
   @Override
   public ControllerLook quorum(List<VoterPlan> expected, Duration limit) {
-    return simulation.read(
-        () -> {
-          List<Integer> ids = expected.stream().map(VoterPlan::id).toList();
-          OptionalInt leader = kafka().leadingController();
-          // Only the leader responds with the members, and only the expected ones get the request.
-          if (leader.isEmpty() || !kafka().responds() || !ids.contains(leader.getAsInt())) {
-            return new ControllerLook(
-                OptionalInt.empty(), List.of(), List.of(), List.of(), Map.of());
-          }
-          Set<Integer> voters = kafka().voters;
-          return new ControllerLook(
-              leader,
-              voters.stream()
-                  .filter(
-                      id ->
-                          kafka()
-                              .processes(
-                                  one ->
-                                      one.isController() && one.id() == id && kafka().follows(one))
-                              .isEmpty())
-                  .toList(),
-              ids.stream().filter(id -> !voters.contains(id)).toList(),
-              voters.stream().filter(id -> !ids.contains(id)).toList(),
-              Map.of());
-        });
+    return simulation.read(() -> {
+      List<Integer> ids = expected.stream().map(VoterPlan::id).toList();
+      OptionalInt leader = kafka().leadingController();
+      // Only the leader responds with the members, and only the expected ones get the request.
+      if (leader.isEmpty() || !kafka().responds() || !ids.contains(leader.getAsInt())) {
+        return new ControllerLook(OptionalInt.empty(), List.of(), List.of(), List.of(), Map.of());
+      }
+      Set<Integer> voters = kafka().voters;
+      return new ControllerLook(
+          leader,
+          voters.stream()
+              .filter(id ->
+                  kafka()
+                      .processes(
+                          one -> one.isController() && one.id() == id && kafka().follows(one))
+                      .isEmpty())
+              .toList(),
+          ids.stream().filter(id -> !voters.contains(id)).toList(),
+          voters.stream().filter(id -> !ids.contains(id)).toList(),
+          Map.of());
+    });
   }
 
   @Override
   public ServerStatus status(int server, Duration limit) throws IOException {
-    return simulation.read(
-        () -> {
-          ServerProcess process =
-              kafka().processes(one -> one.isZooKeeper() && one.id() == server).stream()
-                  .findFirst()
-                  .filter(running -> kafka().responds())
-                  .orElseThrow(ConnectException::new);
-          String mode =
-              kafka().leadingServer().equals(OptionalInt.of(server)) ? "leader" : "follower";
-          return new ServerStatus(
-              kafka().hasQuorum(process) && kafka().follows(process)
-                  ? "Mode: " + mode
-                  : "not currently serving");
-        });
+    return simulation.read(() -> {
+      ServerProcess process =
+          kafka().processes(one -> one.isZooKeeper() && one.id() == server).stream()
+              .findFirst()
+              .filter(running -> kafka().responds())
+              .orElseThrow(ConnectException::new);
+      String mode = kafka().leadingServer().equals(OptionalInt.of(server)) ? "leader" : "follower";
+      return new ServerStatus(
+          kafka().hasQuorum(process) && kafka().follows(process)
+              ? "Mode: " + mode
+              : "not currently serving");
+    });
   }
 
   @Override
   public Map<Integer, Endpoint> advertised(int broker, int port) throws IOException {
-    return simulation.read(
-        () -> {
-          String listener =
-              kafka().listenerAt(broker(broker), port).orElseThrow(ConnectException::new);
-          Map<Integer, Endpoint> addresses = new TreeMap<>();
-          for (ServerProcess one : kafka().brokers()) {
-            Optional.ofNullable(kafka().listeners(one, "advertised.listeners").get(listener))
-                .map(
-                    address ->
-                        address.replace(
-                            "${slipway:SLIPWAY_MACHINE}",
-                            simulation.kubernetes.nodeAddress(one.pod)))
-                .ifPresent(address -> addresses.put(one.id(), Endpoint.parse(address)));
-          }
-          return addresses;
-        });
+    return simulation.read(() -> {
+      String listener = kafka().listenerAt(broker(broker), port).orElseThrow(ConnectException::new);
+      Map<Integer, Endpoint> addresses = new TreeMap<>();
+      for (ServerProcess one : kafka().brokers()) {
+        Optional.ofNullable(kafka().listeners(one, "advertised.listeners").get(listener))
+            .map(address ->
+                address.replace(
+                    "${slipway:SLIPWAY_MACHINE}", simulation.kubernetes.nodeAddress(one.pod)))
+            .ifPresent(address -> addresses.put(one.id(), Endpoint.parse(address)));
+      }
+      return addresses;
+    });
   }
 
   private ServerProcess broker(int id) throws IOException {
@@ -164,29 +153,27 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
   @Override
   public OptionalInt brokerAt(Endpoint address, ListenerPlan listener, int expected, Duration limit)
       throws IOException {
-    return simulation.read(
-        () -> {
-          if (simulation.kubernetes.route(address).isEmpty()) {
-            simulation.refusedConnections++;
-          }
-          KubernetesModel.PodPort end =
-              simulation.kubernetes.route(address).orElseThrow(ConnectException::new);
-          ServerProcess broker =
-              Optional.ofNullable(kafka().running.get(end.pod()))
-                  .orElseThrow(ConnectException::new);
-          String name = kafka().listenerAt(broker, end.port()).orElseThrow(ConnectException::new);
-          if (!accepts(broker, end.port(), listener)) {
-            throw new EOFException("another protocol");
-          }
-          if (!kafka().isTrusted(broker, name, address.host())) {
-            throw new SSLHandshakeException("no subject alternative name " + address.host());
-          }
-          if (listener.security().accepts(Authentication.SCRAM_SHA_512)
-              && refuses(broker, MutualTls.ADMIN)) {
-            throw new SaslException("invalid credentials");
-          }
-          return OptionalInt.of(broker.id());
-        });
+    return simulation.read(() -> {
+      if (simulation.kubernetes.route(address).isEmpty()) {
+        simulation.refusedConnections++;
+      }
+      KubernetesModel.PodPort end =
+          simulation.kubernetes.route(address).orElseThrow(ConnectException::new);
+      ServerProcess broker =
+          Optional.ofNullable(kafka().running.get(end.pod())).orElseThrow(ConnectException::new);
+      String name = kafka().listenerAt(broker, end.port()).orElseThrow(ConnectException::new);
+      if (!accepts(broker, end.port(), listener)) {
+        throw new EOFException("another protocol");
+      }
+      if (!kafka().isTrusted(broker, name, address.host())) {
+        throw new SSLHandshakeException("no subject alternative name " + address.host());
+      }
+      if (listener.security().accepts(Authentication.SCRAM_SHA_512)
+          && refuses(broker, MutualTls.ADMIN)) {
+        throw new SaslException("invalid credentials");
+      }
+      return OptionalInt.of(broker.id());
+    });
   }
 
   private static boolean refuses(ServerProcess broker, String user) {
@@ -205,11 +192,10 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
 
       @Override
       public X509Certificate certificate() throws IOException {
-        return simulation.read(
-            () ->
-                kafka()
-                    .certificate(connect(), listener.kafkaName())
-                    .orElseThrow(() -> new SSLException("no certificate")));
+        return simulation.read(() ->
+            kafka()
+                .certificate(connect(), listener.kafkaName())
+                .orElseThrow(() -> new SSLException("no certificate")));
       }
 
       @Override
@@ -220,34 +206,31 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
       @Override
       public boolean authenticates() throws IOException {
         String login = client.clientSettings().getOrDefault("sasl.jaas.config", "");
-        return simulation.read(
-            () -> {
-              ServerProcess broker = connect();
-              simulation.logins++;
-              return kafka().passwords.entrySet().stream()
-                  .filter(user -> !refuses(broker, user.getKey()))
-                  .anyMatch(
-                      user -> login.equals(Credentials.jaasConfig(user.getKey(), user.getValue())));
-            });
+        return simulation.read(() -> {
+          ServerProcess broker = connect();
+          simulation.logins++;
+          return kafka().passwords.entrySet().stream()
+              .filter(user -> !refuses(broker, user.getKey()))
+              .anyMatch(
+                  user -> login.equals(Credentials.jaasConfig(user.getKey(), user.getValue())));
+        });
       }
 
       @Override
       public Set<String> usersWithPassword() throws IOException {
-        return simulation.read(
-            () -> {
-              Set<String> users = new TreeSet<>(kafka().passwords.keySet());
-              users.removeAll(connect().lostPasswords);
-              return users;
-            });
+        return simulation.read(() -> {
+          Set<String> users = new TreeSet<>(kafka().passwords.keySet());
+          users.removeAll(connect().lostPasswords);
+          return users;
+        });
       }
 
       @Override
       public Optional<List<SecurityRequests.Acl>> acls() throws IOException {
-        return simulation.read(
-            () -> {
-              connect();
-              return Optional.of(kafka().acls.stream().map(ModelNodes::acl).toList());
-            });
+        return simulation.read(() -> {
+          connect();
+          return Optional.of(kafka().acls.stream().map(ModelNodes::acl).toList());
+        });
       }
     };
   }
@@ -267,21 +250,20 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
   public void readLogEnds(
       int broker, List<PartitionReplicas> partitions, BiConsumer<PartitionReplicas, LogEnd> ends)
       throws IOException {
-    simulation.read(
-        () -> {
-          int id = broker(broker).id();
-          for (PartitionReplicas one : partitions) {
-            ends.accept(
-                one,
-                new LogEnd(
-                    0,
-                    Objects.requireNonNull(kafka().topics.get(one.topic()))
-                        .partitions
-                        .get(one.partition())
-                        .endOffset(id)));
-          }
-          return true;
-        });
+    simulation.read(() -> {
+      int id = broker(broker).id();
+      for (PartitionReplicas one : partitions) {
+        ends.accept(
+            one,
+            new LogEnd(
+                0,
+                Objects.requireNonNull(kafka().topics.get(one.topic()))
+                    .partitions
+                    .get(one.partition())
+                    .endOffset(id)));
+      }
+      return true;
+    });
   }
 
   @Override

@@ -106,9 +106,8 @@ class OwnershipSimulationTest {
     target.deploy(Pair.USERS.before.apply(spec)).close();
     List<Secret> secrets =
         Stream.of("billing", "reports")
-            .map(
-                user ->
-                    client.secrets().inNamespace(namespace).withName("shop-user-" + user).require())
+            .map(user ->
+                client.secrets().inNamespace(namespace).withName("shop-user-" + user).require())
             .toList();
     secrets.get(0).getMetadata().getLabels().remove(Labels.CLUSTER);
     secrets.forEach(this::replaceByCopy);

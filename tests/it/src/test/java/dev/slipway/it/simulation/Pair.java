@@ -199,27 +199,25 @@ enum Pair {
 
   private static ClusterSpec audit(ClusterSpec spec, Map<String, String> settings) {
     return cluster(spec)
-        .kafka(
-            kafka ->
-                kafka.topic(
-                    "audit",
-                    topic -> {
-                      topic.partitions(1);
-                      settings.forEach(topic::setting);
-                    }))
+        .kafka(kafka ->
+            kafka.topic(
+                "audit",
+                topic -> {
+                  topic.partitions(1);
+                  settings.forEach(topic::setting);
+                }))
         .build();
   }
 
   private static ClusterSpec withWeakDefaults(ClusterSpec spec) {
     return audit(
         cluster(inheriting(spec))
-            .kafka(
-                kafka ->
-                    kafka
-                        .setting(KafkaModel.MINIMUM, "1")
-                        .setting("unclean.leader.election.enable", "true")
-                        .setting("log.retention.bytes", "2000000000")
-                        .setting("log.cleanup.policy", "compact,delete"))
+            .kafka(kafka ->
+                kafka
+                    .setting(KafkaModel.MINIMUM, "1")
+                    .setting("unclean.leader.election.enable", "true")
+                    .setting("log.retention.bytes", "2000000000")
+                    .setting("log.cleanup.policy", "compact,delete"))
             .build(),
         Map.of(
             KafkaModel.MINIMUM,
@@ -267,11 +265,10 @@ enum Pair {
 
   private static ClusterSpec otherTopics(ClusterSpec spec) {
     return cluster(spec)
-        .kafka(
-            kafka ->
-                kafka
-                    .topic("orders", topic -> topic.partitions(6).setting("retention.ms", "60000"))
-                    .topic("invoices", topic -> topic.partitions(2).replicas(3)))
+        .kafka(kafka ->
+            kafka
+                .topic("orders", topic -> topic.partitions(6).setting("retention.ms", "60000"))
+                .topic("invoices", topic -> topic.partitions(2).replicas(3)))
         .build();
   }
 
@@ -285,28 +282,25 @@ enum Pair {
 
   private static ClusterSpec secured(ClusterSpec spec) {
     return cluster(spec)
-        .secured(
-            security ->
-                security
-                    .listener("client", Authentication.SCRAM_SHA_512)
-                    .user("billing", user -> user.produce("orders").consume("audit"))
-                    .user(
-                        "reports",
-                        user ->
-                            user.consume("orders")
-                                .acl(acl -> acl.topic("audit").deny(AclSpec.Operation.READ))))
+        .secured(security ->
+            security
+                .listener("client", Authentication.SCRAM_SHA_512)
+                .user("billing", user -> user.produce("orders").consume("audit"))
+                .user(
+                    "reports",
+                    user ->
+                        user.consume("orders")
+                            .acl(acl -> acl.topic("audit").deny(AclSpec.Operation.READ))))
         .build();
   }
 
   private static ClusterSpec otherUsers(ClusterSpec spec) {
     return cluster(spec)
-        .secured(
-            security ->
-                security
-                    .user(
-                        "billing",
-                        user -> user.produce("orders").producerByteRate(DataSize.of("1Mi")))
-                    .user("shipping", user -> user.consume("orders")))
+        .secured(security ->
+            security
+                .user(
+                    "billing", user -> user.produce("orders").producerByteRate(DataSize.of("1Mi")))
+                .user("shipping", user -> user.consume("orders")))
         .build();
   }
 

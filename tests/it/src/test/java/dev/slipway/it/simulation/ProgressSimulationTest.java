@@ -59,12 +59,11 @@ class ProgressSimulationTest {
       target.deploy(Layout.COMBINED.spec(simulation.namespace)).close();
       Caller killed = new Caller(simulation);
       killed.before("kafka/createTopics", killed::kill);
-      assertThatThrownBy(
-              () ->
-                  killed.target.update(
-                      Layout.CLUSTER,
-                      simulation.namespace,
-                      spec -> spec.editTopic("late", topic -> {})))
+      assertThatThrownBy(() ->
+              killed.target.update(
+                  Layout.CLUSTER,
+                  simulation.namespace,
+                  spec -> spec.editTopic("late", topic -> {})))
           .isInstanceOf(Caller.Killed.class);
       simulation.expireLease();
 
@@ -83,19 +82,18 @@ class ProgressSimulationTest {
   /** Deploys, and keeps each new pod in its state until that state is reported. */
   private void deploy(ClusterSpec spec, Consumer<String> whenStarting) {
     target
-        .progress(
-            event -> {
-              lines.add(event.toString());
-              String message = event.message();
-              String pod = message.replaceFirst(".*(shop-broker-\\d).*", "$1");
-              if (message.endsWith(" is stopping")) {
-                simulation.change(message, () -> kubernetes.starting.put(pod, ""));
-              } else if (message.endsWith(" is pending")) {
-                simulation.change(message, () -> kubernetes.restartContainer(pod));
-              } else if (message.endsWith(" is starting")) {
-                simulation.change(message, () -> whenStarting.accept(pod));
-              }
-            })
+        .progress(event -> {
+          lines.add(event.toString());
+          String message = event.message();
+          String pod = message.replaceFirst(".*(shop-broker-\\d).*", "$1");
+          if (message.endsWith(" is stopping")) {
+            simulation.change(message, () -> kubernetes.starting.put(pod, ""));
+          } else if (message.endsWith(" is pending")) {
+            simulation.change(message, () -> kubernetes.restartContainer(pod));
+          } else if (message.endsWith(" is starting")) {
+            simulation.change(message, () -> whenStarting.accept(pod));
+          }
+        })
         .deploy(spec)
         .close();
   }

@@ -51,11 +51,9 @@ record Protection(Map<String, Long> aspects) {
 
   List<String> weakerThanAll(List<Protection> others) {
     return aspects.entrySet().stream()
-        .filter(
-            own ->
-                others.stream()
-                    .allMatch(
-                        other -> own.getValue() < other.aspects.getOrDefault(own.getKey(), 0L)))
+        .filter(own ->
+            others.stream()
+                .allMatch(other -> own.getValue() < other.aspects.getOrDefault(own.getKey(), 0L)))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -148,15 +148,14 @@ class RacesSimulationTest {
     IntFunction<ClusterSpec> withMinimum =
         minimum ->
             cluster(three)
-                .kafka(
-                    brokers ->
-                        brokers.topic(
-                            "orders",
-                            topic ->
-                                topic
-                                    .partitions(3)
-                                    .replicas(minimum + 1)
-                                    .setting(KafkaModel.MINIMUM, Integer.toString(minimum))))
+                .kafka(brokers ->
+                    brokers.topic(
+                        "orders",
+                        topic ->
+                            topic
+                                .partitions(3)
+                                .replicas(minimum + 1)
+                                .setting(KafkaModel.MINIMUM, Integer.toString(minimum))))
                 .build();
     deploy(withMinimum.apply(1));
     Condition.BROKER_DOWN.begin(simulation, Layout.DEDICATED);
@@ -213,13 +212,12 @@ class RacesSimulationTest {
     AtomicBoolean hasWaited = new AtomicBoolean();
     caller
         .target
-        .progress(
-            event -> {
-              if (event.message().contains(message) && !hasWaited.getAndSet(true)) {
-                action.run();
-                Condition.end(simulation);
-              }
-            })
+        .progress(event -> {
+          if (event.message().contains(message) && !hasWaited.getAndSet(true)) {
+            action.run();
+            Condition.end(simulation);
+          }
+        })
         .deploy(spec)
         .close();
     assertThat(hasWaited).isTrue();

@@ -72,13 +72,9 @@ class ReassignmentsSimulationTest {
   }
 
   private List<Integer> replicas(String topic) {
-    return simulation.read(
-        () ->
-            List.copyOf(
-                Objects.requireNonNull(simulation.kafka.topics.get(topic))
-                    .partitions
-                    .get(0)
-                    .replicas));
+    return simulation.read(() ->
+        List.copyOf(
+            Objects.requireNonNull(simulation.kafka.topics.get(topic)).partitions.get(0).replicas));
   }
 
   private void assertRefused(ClusterSpec spec, String text) {

@@ -107,13 +107,12 @@ final class RecordJudge {
     Setting.of(stored, spec)
         .filter(setting -> setting.isManagedBy(spec))
         .filter(setting -> !setting.in(stored).equals(setting.in(spec)) || isNamed.test(setting))
-        .forEach(
-            setting -> {
-              requested.add(setting);
-              Set<String> former = unfinished.computeIfAbsent(setting, first -> new HashSet<>());
-              former.addAll(setting.in(stored).stream().toList());
-              former.add(inForce(setting));
-            });
+        .forEach(setting -> {
+          requested.add(setting);
+          Set<String> former = unfinished.computeIfAbsent(setting, first -> new HashSet<>());
+          former.addAll(setting.in(stored).stream().toList());
+          former.add(inForce(setting));
+        });
     findExpendable();
   }
 
@@ -148,12 +147,11 @@ final class RecordJudge {
 
   /** Gives up the records of some topics. */
   void giveUp(Predicate<String> topics) {
-    present.forEach(
-        (record, topic) -> {
-          if (topics.test(topic)) {
-            givenUp.add(record);
-          }
-        });
+    present.forEach((record, topic) -> {
+      if (topics.test(topic)) {
+        givenUp.add(record);
+      }
+    });
   }
 
   /** Sets the topics that the running call deletes, with the records that they get meanwhile. */
@@ -199,17 +197,16 @@ final class RecordJudge {
       }
     }
     ofBroker.putAll(kafka.dynamic(Integer.toString(broker)));
-    kafka.topics.forEach(
-        (name, topic) -> {
-          Map<String, String> own = new HashMap<>(topic.settings);
-          asked.stream()
-              .filter(setting -> setting.topic().equals(name) && setting.isManagedBy(spec))
-              .forEach(one -> own.compute(one.name(), (key, former) -> one.in(spec).orElse(null)));
-          Cleanup cleanup = Cleanup.of(ofBroker, own);
-          topic.partitions.stream()
-              .flatMap(partition -> partition.logs.values().stream())
-              .forEach(log -> expendable.addAll(cleanup.expired(log)));
-        });
+    kafka.topics.forEach((name, topic) -> {
+      Map<String, String> own = new HashMap<>(topic.settings);
+      asked.stream()
+          .filter(setting -> setting.topic().equals(name) && setting.isManagedBy(spec))
+          .forEach(one -> own.compute(one.name(), (key, former) -> one.in(spec).orElse(null)));
+      Cleanup cleanup = Cleanup.of(ofBroker, own);
+      topic.partitions.stream()
+          .flatMap(partition -> partition.logs.values().stream())
+          .forEach(log -> expendable.addAll(cleanup.expired(log)));
+    });
   }
 
   void beginRestore() {
@@ -245,21 +242,19 @@ final class RecordJudge {
     }
     kafka.expiries.clear();
     IdentityHashMap<StoredRecord, String> now = new IdentityHashMap<>();
-    kafka.topics.forEach(
-        (name, topic) ->
-            topic.partitions.stream()
-                .flatMap(partition -> partition.logs.values().stream())
-                .flatMap(List::stream)
-                .forEach(record -> now.put(record, name)));
-    present.forEach(
-        (record, topic) ->
-            simulation.require(
-                now.containsKey(record)
-                    || topic.startsWith("__")
-                    || deleted.contains(topic)
-                    || isByHand
-                    || givenUp.contains(record),
-                "the last copy of records of " + topic + " is gone"));
+    kafka.topics.forEach((name, topic) ->
+        topic.partitions.stream()
+            .flatMap(partition -> partition.logs.values().stream())
+            .flatMap(List::stream)
+            .forEach(record -> now.put(record, name)));
+    present.forEach((record, topic) ->
+        simulation.require(
+            now.containsKey(record)
+                || topic.startsWith("__")
+                || deleted.contains(topic)
+                || isByHand
+                || givenUp.contains(record),
+            "the last copy of records of " + topic + " is gone"));
     present = now;
     givenUp.removeIf(record -> !now.containsKey(record));
   }

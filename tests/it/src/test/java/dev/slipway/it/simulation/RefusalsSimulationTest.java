@@ -83,14 +83,13 @@ class RefusalsSimulationTest {
     ClusterSpec old =
         cluster(Layout.CLUSTER)
             .zookeeper(1)
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(1)
-                        .version("3.8.1")
-                        .storage(StorageSpec.ephemeral())
-                        .setting("alter.config.policy.class.name", "example.Policy")
-                        .setting("zookeeper.set.acl", "true"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(1)
+                    .version("3.8.1")
+                    .storage(StorageSpec.ephemeral())
+                    .setting("alter.config.policy.class.name", "example.Policy")
+                    .setting("zookeeper.set.acl", "true"))
             .inNamespace(namespace)
             .build();
     deploy(old);
@@ -211,10 +210,9 @@ class RefusalsSimulationTest {
     assertRefused(
         Pair.stored(spec, persistent("1Gi", "")), FailureCode.UNSUPPORTED_CHANGE, "No provisioner");
     Caller caller = new Caller(simulation).failing("dryRun", "persistentvolumeclaims", 405);
-    assertThatThrownBy(
-            () ->
-                caller.target.deploy(
-                    Pair.stored(spec, persistent("2Gi", KubernetesModel.STORAGE_CLASS))))
+    assertThatThrownBy(() ->
+            caller.target.deploy(
+                Pair.stored(spec, persistent("2Gi", KubernetesModel.STORAGE_CLASS))))
         .hasMessageContaining("data-shop-broker-");
     assertThat(caller.writes).isEmpty();
     Caller unaware = new Caller(simulation).failing("GET", "storageclasses", 403);
@@ -324,15 +322,15 @@ class RefusalsSimulationTest {
     client
         .resource(
             """
-        apiVersion: v1
-        kind: PersistentVolume
-        metadata: {name: %s}
-        spec:
-          accessModes: [ReadWriteOnce]
-          capacity: {storage: 1Gi}
-          hostPath: {path: /kept}
-          claimRef: {namespace: %s, name: data-shop-broker-0}
-        """
+            apiVersion: v1
+            kind: PersistentVolume
+            metadata: {name: %s}
+            spec:
+              accessModes: [ReadWriteOnce]
+              capacity: {storage: 1Gi}
+              hostPath: {path: /kept}
+              claimRef: {namespace: %s, name: data-shop-broker-0}
+            """
                 .formatted(namespace, namespace))
         .create();
 
@@ -533,11 +531,8 @@ class RefusalsSimulationTest {
   void removesNoBrokerIfLastOneWouldRestartWithoutVolume() {
     ClusterSpec one =
         cluster(alone(Layout.DEDICATED))
-            .kafka(
-                kafka ->
-                    kafka
-                        .storage(StorageSpec.ephemeral())
-                        .topic("orders", topic -> topic.replicas(1)))
+            .kafka(kafka ->
+                kafka.storage(StorageSpec.ephemeral()).topic("orders", topic -> topic.replicas(1)))
             .build();
     deploy(cluster(one).kafka(kafka -> kafka.brokers(2)).build());
 
@@ -581,21 +576,19 @@ class RefusalsSimulationTest {
     ClusterSpec spec = cluster(alone(Layout.COMBINED)).monitoring(monitoring -> {}).build();
     deploy(
         cluster(spec)
-            .networkPolicies(
-                policies ->
-                    policies
-                        .client(peer -> peer.namespace("shop"))
-                        .scraper(peer -> peer.namespace("old"))
-                        .scraper(peer -> peer.namespaceLabel("team", "old")))
+            .networkPolicies(policies ->
+                policies
+                    .client(peer -> peer.namespace("shop"))
+                    .scraper(peer -> peer.namespace("old"))
+                    .scraper(peer -> peer.namespaceLabel("team", "old")))
             .build());
 
     ClusterSpec next =
         cluster(spec)
-            .networkPolicies(
-                policies ->
-                    policies
-                        .client(peer -> peer.namespace("shop"))
-                        .scraper(peer -> peer.namespace("new")))
+            .networkPolicies(policies ->
+                policies
+                    .client(peer -> peer.namespace("shop"))
+                    .scraper(peer -> peer.namespace("new")))
             .build();
 
     assertThat(target.diff(next).summary().risks())

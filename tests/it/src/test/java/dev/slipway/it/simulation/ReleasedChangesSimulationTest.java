@@ -246,10 +246,9 @@ class ReleasedChangesSimulationTest {
   /** Returns the released claim that has a label or an annotation. */
   private static PersistentVolumeClaim withKey(StoredObjects released, String key) {
     return released.all().stream()
-        .filter(
-            object ->
-                object.getMetadata().getLabels().containsKey(key)
-                    || annotations(object).containsKey(key))
+        .filter(object ->
+            object.getMetadata().getLabels().containsKey(key)
+                || annotations(object).containsKey(key))
         .map(PersistentVolumeClaim.class::cast)
         .findFirst()
         .orElseThrow();

@@ -150,10 +150,8 @@ class ReleasedUpdatesSimulationTest {
 
     Future<Optional<RuntimeException>> call =
         new Caller(simulation)
-            .begin(
-                own ->
-                    own.update(
-                        Layout.CLUSTER, namespace, spec -> spec.editTopic("late", topic -> {})));
+            .begin(own ->
+                own.update(Layout.CLUSTER, namespace, spec -> spec.editTopic("late", topic -> {})));
     Until.met(() -> call.isDone() || !waiting(simulation.lease().require()).equals(earlier));
     List<String> all = waiting(simulation.lease().require());
     assertThat(all).hasSize(3).startsWith(earlier.get(0), earlier.get(1));
@@ -173,13 +171,12 @@ class ReleasedUpdatesSimulationTest {
     target.deploy(ReleasedUpdateSpecs.plain(namespace)).close();
     Map<String, String> queue = Map.of(WAITING, String.join("\n", waiting(lease("lease-queue"))));
 
-    update(
-        spec -> {
-          simulation
-              .lease()
-              .patch(MERGE, JSON.asJson(Map.of("metadata", Map.of("annotations", queue))));
-          return spec;
-        });
+    update(spec -> {
+      simulation
+          .lease()
+          .patch(MERGE, JSON.asJson(Map.of("metadata", Map.of("annotations", queue))));
+      return spec;
+    });
 
     Lease released = lease("lease-reserved");
     Lease present = simulation.lease().require();

@@ -84,12 +84,11 @@ class RestoreSimulationTest {
   private final ClusterSpec spec =
       cluster(Layout.CLUSTER)
           .kraft()
-          .kafka(
-              brokers ->
-                  brokers
-                      .brokers(1)
-                      .setting("log.retention.hours", "168")
-                      .topic("specified", topic -> topic.partitions(1)))
+          .kafka(brokers ->
+              brokers
+                  .brokers(1)
+                  .setting("log.retention.hours", "168")
+                  .topic("specified", topic -> topic.partitions(1)))
           .inNamespace(simulation.namespace)
           .build();
 
@@ -107,11 +106,10 @@ class RestoreSimulationTest {
   @ValueSource(ints = {1, STRIDE})
   void losesNoRecordAfterKillAtAnyWrite(int first) {
     BackupStore store = backUp();
-    simulation.checkAfterEachEvent(
-        () ->
-            simulation.require(
-                !kafka.acls.contains(ALLOW) || kafka.acls.contains(DENY),
-                "a permission precedes its denial"));
+    simulation.checkAfterEachEvent(() ->
+        simulation.require(
+            !kafka.acls.contains(ALLOW) || kafka.acls.contains(DENY),
+            "a permission precedes its denial"));
     for (int write = first; ; write += STRIDE) {
       Caller killed = new Caller(simulation, new Fault(Fault.Kind.KILL, write), other -> {});
       try {

@@ -34,17 +34,16 @@ final class RetentionContract {
   static final ClusterSpec SPEC =
       cluster("contract")
           .kraft(1)
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(2)
-                      .setting("log.retention.hours", "24")
-                      .setting("log.retention.minutes", "144000")
-                      .setting("log.roll.ms", "1000")
-                      .setting("log.initial.task.delay.ms", "0")
-                      .setting("log.retention.check.interval.ms", "200")
-                      .setting("log.cleaner.backoff.ms", "200")
-                      .setting("log.cleaner.min.cleanable.ratio", "0.01"))
+          .kafka(kafka ->
+              kafka
+                  .brokers(2)
+                  .setting("log.retention.hours", "24")
+                  .setting("log.retention.minutes", "144000")
+                  .setting("log.roll.ms", "1000")
+                  .setting("log.initial.task.delay.ms", "0")
+                  .setting("log.retention.check.interval.ms", "200")
+                  .setting("log.cleaner.backoff.ms", "200")
+                  .setting("log.cleaner.min.cleanable.ratio", "0.01"))
           .build();
 
   private static final List<Integer> AGES_IN_DAYS = List.of(120, 45, 10, 3, 0);
@@ -108,12 +107,11 @@ final class RetentionContract {
         .get();
     for (String id : broker.isEmpty() ? List.of("0", "1") : List.of(broker)) {
       ConfigResource one = new ConfigResource(ConfigResource.Type.BROKER, id);
-      Until.met(
-          () ->
-              value.equals(
-                  Objects.requireNonNull(admin.describeConfigs(List.of(one)).all().get().get(one))
-                      .get(name)
-                      .value()));
+      Until.met(() ->
+          value.equals(
+              Objects.requireNonNull(admin.describeConfigs(List.of(one)).all().get().get(one))
+                  .get(name)
+                  .value()));
     }
   }
 
@@ -178,11 +176,10 @@ final class RetentionContract {
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       consumer.assign(List.of(partition));
-      Until.met(
-          () -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(one -> offsets.add(one.offset()));
-            return consumer.position(partition) == AGES_IN_DAYS.size();
-          });
+      Until.met(() -> {
+        consumer.poll(Duration.ofMillis(100)).forEach(one -> offsets.add(one.offset()));
+        return consumer.position(partition) == AGES_IN_DAYS.size();
+      });
     }
     return offsets;
   }

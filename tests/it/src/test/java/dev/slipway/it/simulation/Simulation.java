@@ -157,10 +157,9 @@ final class Simulation implements AutoCloseable {
   synchronized Optional<String> listenerAt(Endpoint address) {
     return kubernetes
         .route(address)
-        .flatMap(
-            end ->
-                Optional.ofNullable(kafka.running.get(end.pod()))
-                    .flatMap(broker -> kafka.listenerAt(broker, end.port())));
+        .flatMap(end ->
+            Optional.ofNullable(kafka.running.get(end.pod()))
+                .flatMap(broker -> kafka.listenerAt(broker, end.port())));
   }
 
   Resource<Lease> lease() {

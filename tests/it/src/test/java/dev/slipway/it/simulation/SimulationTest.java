@@ -75,10 +75,8 @@ class SimulationTest {
   Stream<DynamicTest> makesEachKindOfChange() {
     return tests(
         Cases.all().stream()
-            .filter(
-                one ->
-                    one.condition() == Condition.HEALTHY
-                        && one.layout() == one.pair().usualLayout()));
+            .filter(one ->
+                one.condition() == Condition.HEALTHY && one.layout() == one.pair().usualLayout()));
   }
 
   /** Runs the cases that have shown faults. */
@@ -166,11 +164,10 @@ class SimulationTest {
     return Stream.concat(
         tests(
             all.stream()
-                .filter(
-                    one ->
-                        one.condition() == Condition.HEALTHY
-                            || all.indexOf(one) % 3 == 0
-                            || TestGroup.SOAK.isSelected())),
+                .filter(one ->
+                    one.condition() == Condition.HEALTHY
+                        || all.indexOf(one) % 3 == 0
+                        || TestGroup.SOAK.isSelected())),
         seeds(
             LongStream.range(
                 Cases.FIRST_SEED_OF_ALL_LAYOUTS, Cases.FIRST_SEED_OF_ALL_LAYOUTS + MORE_SEEDS)));
@@ -241,12 +238,11 @@ class SimulationTest {
           Slipway.cluster(Layout.COMBINED.spec(simulation.namespace))
               .kafka(
                   kafka -> IntStream.range(0, 20 * users).forEach(i -> kafka.topic("topic-" + i)))
-              .secured(
-                  security -> {
-                    security.listener("client", Authentication.SCRAM_SHA_512);
-                    IntStream.range(0, users)
-                        .forEach(i -> security.user("user-" + i, user -> user.produce("orders")));
-                  })
+              .secured(security -> {
+                security.listener("client", Authentication.SCRAM_SHA_512);
+                IntStream.range(0, users)
+                    .forEach(i -> security.user("user-" + i, user -> user.produce("orders")));
+              })
               .build();
       new Caller(simulation).target.deploy(spec).close();
       Caller again = new Caller(simulation);
@@ -261,12 +257,11 @@ class SimulationTest {
       KubernetesTarget target = new Caller(simulation).target;
       ClusterSpec spec =
           Slipway.cluster(Layout.COMBINED.spec(simulation.namespace))
-              .secured(
-                  security -> {
-                    security.listener("client", Authentication.SCRAM_SHA_512);
-                    IntStream.range(0, 20)
-                        .forEach(i -> security.user("user-" + i, user -> user.produce("orders")));
-                  })
+              .secured(security -> {
+                security.listener("client", Authentication.SCRAM_SHA_512);
+                IntStream.range(0, 20)
+                    .forEach(i -> security.user("user-" + i, user -> user.produce("orders")));
+              })
               .build();
       target.deploy(spec).close();
       int logins = simulation.logins;
@@ -331,11 +326,10 @@ class SimulationTest {
           "all brokers stop",
           () ->
               IntStream.range(0, 3)
-                  .forEach(
-                      id -> {
-                        simulation.kubernetes.pending.add("shop-broker-" + id);
-                        simulation.kubernetes.removePod("shop-broker-" + id);
-                      }));
+                  .forEach(id -> {
+                    simulation.kubernetes.pending.add("shop-broker-" + id);
+                    simulation.kubernetes.removePod("shop-broker-" + id);
+                  }));
       simulation.settle();
       assertThatThrownBy(() -> target.deployApproved(spec, changes.summary().approval()))
           .hasMessageContaining("not compared: topics, settings and users")
@@ -382,18 +376,17 @@ class SimulationTest {
       Condition.NO_ADDRESSES.begin(simulation, Layout.COMBINED);
       ClusterSpec other =
           cluster(Pair.TO_LOAD_BALANCERS.after.apply(spec))
-              .kafka(
-                  kafka ->
-                      kafka
-                          .setting("num.replica.fetchers", "2")
-                          .topic(
-                              "audit",
-                              topic ->
-                                  topic
-                                      .partitions(1)
-                                      .setting("retention.ms", "-1")
-                                      .setting("retention.bytes", "1000000"))
-                          .topic("invoices", topic -> topic.setting("cleanup.policy", "compact")))
+              .kafka(kafka ->
+                  kafka
+                      .setting("num.replica.fetchers", "2")
+                      .topic(
+                          "audit",
+                          topic ->
+                              topic
+                                  .partitions(1)
+                                  .setting("retention.ms", "-1")
+                                  .setting("retention.bytes", "1000000"))
+                      .topic("invoices", topic -> topic.setting("cleanup.policy", "compact")))
               .build();
 
       simulation.expect(spec, other);
@@ -435,14 +428,12 @@ class SimulationTest {
 
       List<Optional<String>> whileKept = new ArrayList<>();
       target
-          .progress(
-              event -> {
-                if (event.message().startsWith("old listeners and ports stay open")) {
-                  old.forEach(
-                      address ->
-                          whileKept.add(simulation.read(() -> simulation.listenerAt(address))));
-                }
-              })
+          .progress(event -> {
+            if (event.message().startsWith("old listeners and ports stay open")) {
+              old.forEach(
+                  address -> whileKept.add(simulation.read(() -> simulation.listenerAt(address))));
+            }
+          })
           .deploy(Pair.TO_LOAD_BALANCERS.after.apply(base))
           .close();
       assertThat(whileKept).hasSize(3).containsOnly(Optional.of("EXTERNAL"));
@@ -463,13 +454,12 @@ class SimulationTest {
 
       Future<Optional<RuntimeException>> call =
           new Caller(simulation)
-              .begin(
-                  target ->
-                      target
-                          .readyWithin(Duration.ofSeconds(40))
-                          .progress(event -> messages.add(event.message()))
-                          .deploy(spec)
-                          .close());
+              .begin(target ->
+                  target
+                      .readyWithin(Duration.ofSeconds(40))
+                      .progress(event -> messages.add(event.message()))
+                      .deploy(spec)
+                      .close());
       Until.met(() -> messages.contains("all pods are ready") || call.isDone());
       simulation.change("addresses", () -> simulation.kubernetes.assignsAddresses = true);
 
@@ -489,14 +479,13 @@ class SimulationTest {
 
       Future<Optional<RuntimeException>> call =
           new Caller(simulation)
-              .begin(
-                  target ->
-                      target
-                          .deploy(
-                              cluster(base)
-                                  .expose("partners", loadBalancerPerBroker().openToAll())
-                                  .build())
-                          .close());
+              .begin(target ->
+                  target
+                      .deploy(
+                          cluster(base)
+                              .expose("partners", loadBalancerPerBroker().openToAll())
+                              .build())
+                      .close());
       Until.met(() -> call.isDone() || simulation.read(() -> simulation.refusedConnections > 3));
 
       assertThat(simulation.read(() -> simulation.kubernetes.restarted.size())).isEqualTo(1);
@@ -528,13 +517,8 @@ class SimulationTest {
           .pods()
           .inNamespace(simulation.namespace)
           .withName("shop-broker-3")
-          .edit(
-              pod ->
-                  pod.edit()
-                      .editMetadata()
-                      .addToFinalizers("example.com/node")
-                      .endMetadata()
-                      .build());
+          .edit(pod ->
+              pod.edit().editMetadata().addToFinalizers("example.com/node").endMetadata().build());
 
       assertThatThrownBy(() -> target.deploy(three))
           .hasMessageContaining("lost with them: single-0 (")
@@ -555,12 +539,11 @@ class SimulationTest {
   void startsBrokersThatControllerNeedsToVote() {
     try (Simulation simulation = Simulation.start(API.client())) {
       simulation.kafka.lagging.add("shop-controller-1");
-      simulation.checkAfterEachEvent(
-          () -> {
-            if (!simulation.kafka.brokers().isEmpty()) {
-              simulation.kafka.lagging.clear();
-            }
-          });
+      simulation.checkAfterEachEvent(() -> {
+        if (!simulation.kafka.brokers().isEmpty()) {
+          simulation.kafka.lagging.clear();
+        }
+      });
 
       new Caller(simulation).target.deploy(Layout.DEDICATED.spec(simulation.namespace)).close();
 
@@ -622,11 +605,10 @@ class SimulationTest {
       Changes changes =
           new Caller(simulation)
               .target
-              .progress(
-                  event -> {
-                    hasWaited.compareAndSet(false, event.phase().equals("lease"));
-                    Condition.end(simulation);
-                  })
+              .progress(event -> {
+                hasWaited.compareAndSet(false, event.phase().equals("lease"));
+                Condition.end(simulation);
+              })
               .maintain(Layout.CLUSTER, simulation.namespace);
 
       assertThat(hasWaited).isTrue();

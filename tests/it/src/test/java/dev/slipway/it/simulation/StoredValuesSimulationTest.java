@@ -57,24 +57,21 @@ class StoredValuesSimulationTest {
 
   private ClusterSpec spec(String reason, AclSpec.Builder acl) {
     return cluster(Layout.COMBINED.spec(namespace))
-        .secured(
-            security ->
-                security
-                    .listener(
-                        "client",
-                        client ->
-                            client.authentication(Authentication.SCRAM_SHA_512).plaintext(reason))
-                    .user("reports", user -> user.acl(acl.build())))
+        .secured(security ->
+            security
+                .listener(
+                    "client",
+                    client -> client.authentication(Authentication.SCRAM_SHA_512).plaintext(reason))
+                .user("reports", user -> user.acl(acl.build())))
         .build();
   }
 
   private List<String> groupAcls() {
-    return simulation.read(
-        () ->
-            simulation.kafka.acls.stream()
-                .map(acl -> acl.pattern().patternType() + " " + acl.pattern().name())
-                .filter(acl -> acl.contains("billing"))
-                .toList());
+    return simulation.read(() ->
+        simulation.kafka.acls.stream()
+            .map(acl -> acl.pattern().patternType() + " " + acl.pattern().name())
+            .filter(acl -> acl.contains("billing"))
+            .toList());
   }
 
   @Test

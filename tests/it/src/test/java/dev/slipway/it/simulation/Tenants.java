@@ -139,30 +139,24 @@ record Tenants(Simulation simulation) {
   /** Returns all that belongs to other teams than this one, or to none, but not the nodes. */
   Map<String, String> outside(String name) {
     Map<String, String> state = new TreeMap<>();
-    simulation.read(
-        () -> {
-          KafkaModel kafka = simulation.kafka;
-          kafka.topics.forEach(
-              (topic, model) ->
-                  state.put(
-                      topic + " topic",
-                      model.settings
-                          + " "
-                          + model.partitions.stream()
-                              .map(one -> new TreeSet<>(one.replicas))
-                              .toList()));
-          ClusterState.users(kafka).forEach(entry -> state.put(entry, ""));
-          kafka.passwords.forEach((user, password) -> state.put(user + " password", password));
-          return state;
-        });
+    simulation.read(() -> {
+      KafkaModel kafka = simulation.kafka;
+      kafka.topics.forEach((topic, model) ->
+          state.put(
+              topic + " topic",
+              model.settings
+                  + " "
+                  + model.partitions.stream().map(one -> new TreeSet<>(one.replicas)).toList()));
+      ClusterState.users(kafka).forEach(entry -> state.put(entry, ""));
+      kafka.passwords.forEach((user, password) -> state.put(user + " password", password));
+      return state;
+    });
     simulation.client.secrets().inNamespace(simulation.namespace).list().getItems().stream()
         .filter(secret -> secret.getMetadata().getName().startsWith(Layout.CLUSTER + "-user-"))
-        .forEach(
-            secret ->
-                state.put(
-                    secret.getMetadata().getName().replace(Layout.CLUSTER + "-user-", "")
-                        + " Secret",
-                    new TreeMap<>(secret.getData()).toString()));
+        .forEach(secret ->
+            state.put(
+                secret.getMetadata().getName().replace(Layout.CLUSTER + "-user-", "") + " Secret",
+                new TreeMap<>(secret.getData()).toString()));
     state.keySet().removeIf(key -> key.startsWith(name + " "));
     return state;
   }
@@ -181,22 +175,17 @@ record Tenants(Simulation simulation) {
         .forEach(pod -> state.put(pod.getMetadata().getName(), pod.getMetadata().getUid()));
     simulation.client.secrets().inNamespace(simulation.namespace).list().getItems().stream()
         .filter(secret -> !secret.getMetadata().getName().startsWith(Layout.CLUSTER + "-user-"))
-        .forEach(
-            secret ->
-                state.put(
-                    "Secret " + secret.getMetadata().getName(),
-                    secret.getMetadata().getResourceVersion()));
-    return simulation.read(
-        () -> {
-          simulation
-              .kafka
-              .brokers()
-              .forEach(
-                  broker ->
-                      state.put(
-                          "settings of " + broker.pod,
-                          simulation.kafka.settings(broker).toString()));
-          return state;
-        });
+        .forEach(secret ->
+            state.put(
+                "Secret " + secret.getMetadata().getName(),
+                secret.getMetadata().getResourceVersion()));
+    return simulation.read(() -> {
+      simulation
+          .kafka
+          .brokers()
+          .forEach(broker ->
+              state.put("settings of " + broker.pod, simulation.kafka.settings(broker).toString()));
+      return state;
+    });
   }
 }

@@ -151,12 +151,9 @@ class TenantsSimulationTest {
     simulation.settle();
     List<Map<String, String>> before = List.of(tenants.outside(name), tenants.nodes());
     Throwable thrown =
-        catchThrowable(
-            () ->
-                tenants.update(
-                    new Caller(simulation, fault, second -> {}).target,
-                    change,
-                    Risk.Kind.values()));
+        catchThrowable(() ->
+            tenants.update(
+                new Caller(simulation, fault, second -> {}).target, change, Risk.Kind.values()));
     simulation.expireLease();
     simulation.settle();
     assertThat(List.of(tenants.outside(name), tenants.nodes()))
@@ -343,10 +340,8 @@ class TenantsSimulationTest {
     UnaryOperator<ClusterSpec> many =
         spec ->
             cluster(spec)
-                .kafka(
-                    kafka ->
-                        IntStream.range(0, 400)
-                            .forEach(i -> kafka.topic("a-rather-long-name-" + i)))
+                .kafka(kafka ->
+                    IntStream.range(0, 400).forEach(i -> kafka.topic("a-rather-long-name-" + i)))
                 .build();
     tenants.killAt("kafka/createTopics", many);
 
@@ -412,12 +407,11 @@ class TenantsSimulationTest {
     tenants.addPartitionsByHand("red");
     List<String> warnings = new ArrayList<>();
     KubernetesTarget reporting =
-        target.progress(
-            event -> {
-              if (event.severity() == Progress.Severity.WARNING) {
-                warnings.add(event.message());
-              }
-            });
+        target.progress(event -> {
+          if (event.severity() == Progress.Severity.WARNING) {
+            warnings.add(event.message());
+          }
+        });
 
     ClusterSpec next = Tenants.team("new").apply(tenants.stored());
     assertThat(target.diff(next).warnings())

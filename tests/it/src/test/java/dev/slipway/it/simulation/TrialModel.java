@@ -49,8 +49,9 @@ final class TrialModel {
             .patch(
                 MERGE,
                 """
-            {"status":{"containerStatuses":[{"name":"trial","ready":false,"restartCount":0,"image":"","imageID":"",
-            "state":{"terminated":{"exitCode":%d,"message":"%s"}}}]}}"""
+                {"status":{"containerStatuses":[{"name":"trial","ready":false,"restartCount":0,"image":"","imageID":"",
+                "state":{"terminated":{"exitCode":%d,"message":"%s"}}}]}}\
+                """
                     .formatted(
                         failure.isEmpty() ? 0 : 1, failure.isEmpty() ? usedKibibytes : failure));
       } else if (object != null && object.isMarkedForDeletion()) {

@@ -73,14 +73,13 @@ class TurnsSimulationTest {
             Caller caller =
                 new Caller(simulation).before("kafka/createTopics", () -> order.add(name));
             calls.add(
-                caller.begin(
-                    own -> {
-                      if (name.equals("deploy")) {
-                        own.deploy(withLast).close();
-                      } else {
-                        tenants.update(own, Tenants.team(name));
-                      }
-                    }));
+                caller.begin(own -> {
+                  if (name.equals("deploy")) {
+                    own.deploy(withLast).close();
+                  } else {
+                    tenants.update(own, Tenants.team(name));
+                  }
+                }));
             awaitWaiting(calls.size());
             if (name.equals("killed")) {
               caller.kill();
@@ -176,10 +175,8 @@ class TurnsSimulationTest {
       Until.expected(
           Duration.ofSeconds(1),
           limit ->
-              catchThrowable(
-                  () ->
-                      tenants.update(
-                          service.target.withTimeout(limit), "late", Tenants.team("late"))),
+              catchThrowable(() ->
+                  tenants.update(service.target.withTimeout(limit), "late", Tenants.team("late"))),
           thrown -> assertThat(thrown).hasMessageContaining("continues in this JVM"));
     }
 
@@ -240,9 +237,8 @@ class TurnsSimulationTest {
     tenants.deploy();
     tenants.update(target, Tenants.team("new"));
     tenants.update(target, Tenants.team("new"));
-    assertThatThrownBy(
-            () ->
-                tenants.update(target, spec -> spec.editTopic("new", topic -> topic.partitions(2))))
+    assertThatThrownBy(() ->
+            tenants.update(target, spec -> spec.editTopic("new", topic -> topic.partitions(2))))
         .satisfies(hasCode(FailureCode.NOT_APPROVED));
     target.deleteTopics(Layout.CLUSTER, namespace, List.of("new"));
     target.maintain(Layout.CLUSTER, namespace);
@@ -282,28 +278,26 @@ class TurnsSimulationTest {
         .matches("\\d+\\.\\d+\\.\\d+.*");
     ClusterSpec spec = tenants.stored();
     state()
-        .edit(
-            state ->
-                state
-                    .edit()
-                    .editMetadata()
-                    .addToAnnotations("slipway.dev/written-by", "99.0.0")
-                    .endMetadata()
-                    .build());
+        .edit(state ->
+            state
+                .edit()
+                .editMetadata()
+                .addToAnnotations("slipway.dev/written-by", "99.0.0")
+                .endMetadata()
+                .build());
     assertThat(tenants.update(target, Tenants.team("red")).isEmpty()).isTrue();
 
     state()
-        .edit(
-            state ->
-                state
-                    .edit()
-                    .addToData(
-                        "spec.json",
-                        state
-                            .getData()
-                            .getOrDefault("spec.json", "")
-                            .replaceFirst("\"brokers\"", "\"future\": 1, \"brokers\""))
-                    .build());
+        .edit(state ->
+            state
+                .edit()
+                .addToData(
+                    "spec.json",
+                    state
+                        .getData()
+                        .getOrDefault("spec.json", "")
+                        .replaceFirst("\"brokers\"", "\"future\": 1, \"brokers\""))
+                .build());
 
     for (Function<KubernetesTarget, ?> call :
         List.<Function<KubernetesTarget, ?>>of(

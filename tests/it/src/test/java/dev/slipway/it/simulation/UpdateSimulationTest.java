@@ -64,11 +64,10 @@ class UpdateSimulationTest {
       List<Caller> processes = List.of(caller, new Caller(simulation));
       List<Future<Optional<RuntimeException>>> calls =
           IntStream.range(0, 6)
-              .mapToObj(
-                  i ->
-                      processes
-                          .get(i % 2)
-                          .begin(own -> own.update(Layout.CLUSTER, namespace, team("team-" + i))))
+              .mapToObj(i ->
+                  processes
+                      .get(i % 2)
+                      .begin(own -> own.update(Layout.CLUSTER, namespace, team("team-" + i))))
               .toList();
       for (Future<Optional<RuntimeException>> call : calls) {
         assertThat(call.get()).isEmpty();
@@ -189,10 +188,9 @@ class UpdateSimulationTest {
                   update(spec -> spec.editTopic("second", topic -> {}));
                 });
 
-    assertThatThrownBy(
-            () ->
-                paused.target.update(
-                    Layout.CLUSTER, namespace, spec -> spec.editTopic("first", topic -> {})))
+    assertThatThrownBy(() ->
+            paused.target.update(
+                Layout.CLUSTER, namespace, spec -> spec.editTopic("first", topic -> {})))
         .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE));
 
     assertThat(stored().kafka().topics())
@@ -225,10 +223,8 @@ class UpdateSimulationTest {
         .satisfies(hasCode(FailureCode.NOT_APPROVED));
     assertThatThrownBy(() -> update(spec -> cluster(spec).named("other").build()))
         .satisfies(hasCode(FailureCode.INVALID_SPECIFICATION));
-    assertThatThrownBy(
-            () ->
-                target.deleteTopics(
-                    Layout.CLUSTER, namespace, List.of("orders", "__consumer_offsets")))
+    assertThatThrownBy(() ->
+            target.deleteTopics(Layout.CLUSTER, namespace, List.of("orders", "__consumer_offsets")))
         .satisfies(hasCode(FailureCode.DATA_AT_RISK));
     assertThatThrownBy(() -> target.deleteTopics(Layout.CLUSTER, namespace, List.of("orders*")))
         .satisfies(hasCode(FailureCode.INVALID_SPECIFICATION));
@@ -292,13 +288,12 @@ class UpdateSimulationTest {
     update(team("late"));
 
     assertHasTeam("late");
-    assertThatThrownBy(
-            () ->
-                update(
-                    spec ->
-                        spec.editTopic(
-                            "late", topic -> topic.setting(KafkaModel.MINIMUM, "1").replicas(2)),
-                    Risk.Kind.DELETES_DATA))
+    assertThatThrownBy(() ->
+            update(
+                spec ->
+                    spec.editTopic(
+                        "late", topic -> topic.setting(KafkaModel.MINIMUM, "1").replicas(2)),
+                Risk.Kind.DELETES_DATA))
         .satisfies(hasCode(FailureCode.NODES_NOT_READY));
     assertThat(status().phase()).isEqualTo(Phase.DEGRADED);
   }

@@ -86,17 +86,15 @@ class UpgradeSimulationTest {
   void refusesContinuationButNotRollback() {
     target.deploy(old).close();
     Caller killed = new Caller(simulation);
-    assertThatThrownBy(
-            () ->
-                killed
-                    .target
-                    .progress(
-                        event -> {
-                          if (versions().contains("4.3.1")) {
-                            killed.kill();
-                          }
-                        })
-                    .deploy(next))
+    assertThatThrownBy(() ->
+            killed
+                .target
+                .progress(event -> {
+                  if (versions().contains("4.3.1")) {
+                    killed.kill();
+                  }
+                })
+                .deploy(next))
         .isInstanceOf(Caller.Killed.class);
     simulation.expireLease();
     simulation.settle();

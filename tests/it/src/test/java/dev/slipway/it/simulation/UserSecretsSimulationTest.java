@@ -68,11 +68,10 @@ class UserSecretsSimulationTest {
     ClusterSpec first =
         cluster(plain)
             .kafka(kafka -> kafka.version("4.3.1"))
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.MUTUAL_TLS)
-                        .user("till", user -> user.produce("orders")))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.MUTUAL_TLS)
+                    .user("till", user -> user.produce("orders")))
             .build();
     target.deploy(first).close();
     String inside = "shop-bootstrap." + namespace + ".svc.cluster.local:9092";
@@ -85,20 +84,19 @@ class UserSecretsSimulationTest {
         cluster(first)
             .expose("tls", nodePortPerBroker())
             .expose("plain", nodePortPerBroker())
-            .secured(
-                security ->
-                    security
-                        .listener("client", Authentication.SERVICE_ACCOUNT_TOKEN)
-                        .listener("tls", Authentication.NONE)
-                        .plaintext("plain", "old clients")
-                        .user(
-                            "public",
-                            user -> user.authentication(Authentication.NONE).produce("orders"))
-                        .user(
-                            "cart",
-                            user ->
-                                user.serviceAccount(new ServiceAccount("cart", namespace))
-                                    .produce("orders")))
+            .secured(security ->
+                security
+                    .listener("client", Authentication.SERVICE_ACCOUNT_TOKEN)
+                    .listener("tls", Authentication.NONE)
+                    .plaintext("plain", "old clients")
+                    .user(
+                        "public",
+                        user -> user.authentication(Authentication.NONE).produce("orders"))
+                    .user(
+                        "cart",
+                        user ->
+                            user.serviceAccount(new ServiceAccount("cart", namespace))
+                                .produce("orders")))
             .build();
     deploy(second, "till");
 
@@ -127,11 +125,10 @@ class UserSecretsSimulationTest {
     ClusterSpec spec =
         cluster(plain)
             .expose("scram", nodePortPerBroker())
-            .secured(
-                security ->
-                    security
-                        .listener("scram", Authentication.SCRAM_SHA_512)
-                        .user("till", user -> user.produce("orders")))
+            .secured(security ->
+                security
+                    .listener("scram", Authentication.SCRAM_SHA_512)
+                    .user("till", user -> user.produce("orders")))
             .build();
     try (KubernetesDeployment kafka = target.deploy(spec)) {
       Map<String, String> complete = texts("till");
@@ -222,9 +219,8 @@ class UserSecretsSimulationTest {
           .create();
       spec =
           cluster(spec)
-              .secured(
-                  security ->
-                      security.user(name, user -> user.produce("orders").passwordSecret(name)))
+              .secured(security ->
+                  security.user(name, user -> user.produce("orders").passwordSecret(name)))
               .build();
     }
     target.deploy(spec).close();

@@ -63,12 +63,11 @@ class VolumeMoveSimulationTest {
   }
 
   private List<String> classesOfBrokers() {
-    return simulation.read(
-        () ->
-            kubernetes.claims.values().stream()
-                .filter(claim -> claim.getMetadata().getName().contains("broker"))
-                .map(claim -> claim.getSpec().getStorageClassName())
-                .toList());
+    return simulation.read(() ->
+        kubernetes.claims.values().stream()
+            .filter(claim -> claim.getMetadata().getName().contains("broker"))
+            .map(claim -> claim.getSpec().getStorageClassName())
+            .toList());
   }
 
   private void createSingleReplica(int broker) {
@@ -94,13 +93,12 @@ class VolumeMoveSimulationTest {
     assertThatThrownBy(() -> refused.target.deploy(after))
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
         .hasMessageContainingAll("deployApproved", "deleteEmptiedVolumes()");
-    assertThatThrownBy(
-            () ->
-                refused.target.update(
-                    Layout.CLUSTER,
-                    simulation.namespace,
-                    VolumeMoveSimulationTest::ofBrokers,
-                    Risk.Kind.DELETES_DATA))
+    assertThatThrownBy(() ->
+            refused.target.update(
+                Layout.CLUSTER,
+                simulation.namespace,
+                VolumeMoveSimulationTest::ofBrokers,
+                Risk.Kind.DELETES_DATA))
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE));
     assertThat(refused.parts).allMatch(Write::isOfLease);
     simulation.change("records", () -> simulation.kafka.sizes.put("audit", 10L << 20));

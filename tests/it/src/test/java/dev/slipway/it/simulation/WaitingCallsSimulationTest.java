@@ -339,10 +339,9 @@ class WaitingCallsSimulationTest {
                   }))
           .isEmpty();
 
-      Until.met(
-          () ->
-              caller.writes.contains("kafka/incrementalAlterConfigs")
-                  && simulation.lease().get() == null);
+      Until.met(() ->
+          caller.writes.contains("kafka/incrementalAlterConfigs")
+              && simulation.lease().get() == null);
     }
 
     assertThat(tenants.stored().kafka().topics()).extracting(TopicSpec::name).contains("added");
@@ -352,10 +351,9 @@ class WaitingCallsSimulationTest {
   private void replaceAddress() {
     Service service =
         API.client().services().inNamespace(namespace).list().getItems().stream()
-            .filter(
-                one ->
-                    one.getSpec().getType().equals("LoadBalancer")
-                        && one.getMetadata().getName().contains("0"))
+            .filter(one ->
+                one.getSpec().getType().equals("LoadBalancer")
+                    && one.getMetadata().getName().contains("0"))
             .findFirst()
             .orElseThrow();
     API.client()

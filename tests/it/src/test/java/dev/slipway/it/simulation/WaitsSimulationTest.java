@@ -86,11 +86,10 @@ class WaitsSimulationTest {
           addsUser
               ? Pair.USERS.after.apply(spec)
               : cluster(spec)
-                  .secured(
-                      security ->
-                          security
-                              .listener("client", Authentication.SCRAM_SHA_512)
-                              .user("billing", user -> user.produce("orders")))
+                  .secured(security ->
+                      security
+                          .listener("client", Authentication.SCRAM_SHA_512)
+                          .user("billing", user -> user.produce("orders")))
                   .build();
 
       deploysAfter(
@@ -162,14 +161,13 @@ class WaitsSimulationTest {
       List<List<String>> restartedAtWait = new ArrayList<>();
       new Caller(simulation)
           .target
-          .progress(
-              event -> {
-                if (event.message().endsWith("lack the current metadata")) {
-                  restartedAtWait.add(
-                      simulation.read(() -> List.copyOf(simulation.kubernetes.restarted)));
-                  Condition.end(simulation);
-                }
-              })
+          .progress(event -> {
+            if (event.message().endsWith("lack the current metadata")) {
+              restartedAtWait.add(
+                  simulation.read(() -> List.copyOf(simulation.kubernetes.restarted)));
+              Condition.end(simulation);
+            }
+          })
           .deploy(Pair.STATIC_SETTINGS.after.apply(spec))
           .close();
 
@@ -190,12 +188,10 @@ class WaitsSimulationTest {
           () ->
               simulation.change(
                   "no voter responds", () -> simulation.kafka.unansweredRequests = 6));
-      simulation.checkAfterEachEvent(
-          () ->
-              simulation.require(
-                  simulation.kafka.unansweredRequests <= 0
-                      || simulation.kubernetes.restarted.isEmpty(),
-                  "a voter restarts without a known quorum"));
+      simulation.checkAfterEachEvent(() ->
+          simulation.require(
+              simulation.kafka.unansweredRequests <= 0 || simulation.kubernetes.restarted.isEmpty(),
+              "a voter restarts without a known quorum"));
 
       caller.target.deploy(IncidentsSimulationTest.withCpuOfVoters(spec, layout, "1")).close();
 
@@ -245,11 +241,10 @@ class WaitsSimulationTest {
 
       assertThat(caller.target.maintain(Layout.CLUSTER, simulation.namespace).changes())
           .singleElement()
-          .satisfies(
-              change -> {
-                assertThat(change.action()).isEqualTo(Action.REFUSE);
-                assertThat(change.why()).contains("deploy the same specification");
-              });
+          .satisfies(change -> {
+            assertThat(change.action()).isEqualTo(Action.REFUSE);
+            assertThat(change.why()).contains("deploy the same specification");
+          });
       deploy(simulation, spec);
       assertThat(caller.target.maintain(Layout.CLUSTER, simulation.namespace).isEmpty()).isTrue();
     }

@@ -131,32 +131,29 @@ final class Walk {
             + " cluster, "
             + layout);
     simulation.judgeOnlyBy(walk::check);
-    walk.byHand(
-        () -> {
-          if (isForeign) {
-            walk.foreign = Optional.of(ForeignRelease.install(simulation, spec));
-          } else {
-            simulation
-                .client
-                .resource(
-                    new NamespaceBuilder()
-                        .withNewMetadata()
-                        .withName(simulation.namespace)
-                        .endMetadata()
-                        .build())
-                .create();
-            new Caller(simulation).target.deploy(spec).close();
-            walk.tell(() -> walk.access.finish(spec));
-          }
-        });
+    walk.byHand(() -> {
+      if (isForeign) {
+        walk.foreign = Optional.of(ForeignRelease.install(simulation, spec));
+      } else {
+        simulation
+            .client
+            .resource(
+                new NamespaceBuilder()
+                    .withNewMetadata()
+                    .withName(simulation.namespace)
+                    .endMetadata()
+                    .build())
+            .create();
+        new Caller(simulation).target.deploy(spec).close();
+        walk.tell(() -> walk.access.finish(spec));
+      }
+    });
     return walk;
   }
 
   private void check() {
-    kafka.harmfulStarts.forEach(
-        pod ->
-            simulation.require(
-                false, pod + " starts, although a running replica has later records"));
+    kafka.harmfulStarts.forEach(pod ->
+        simulation.require(false, pod + " starts, although a running replica has later records"));
     kafka.harmfulStarts.clear();
     records.check(isByHand);
     access.check();
@@ -188,14 +185,13 @@ final class Walk {
   private void byHand(Runnable change) {
     tell(() -> isByHand = true);
     change.run();
-    tell(
-        () -> {
-          simulation.settle();
-          check();
-          isByHand = false;
-          records.giveUpOutOfSync();
-          records.findExpendable();
-        });
+    tell(() -> {
+      simulation.settle();
+      check();
+      isByHand = false;
+      records.giveUpOutOfSync();
+      records.findExpendable();
+    });
   }
 
   /** Writes the records that a topic lacks: two with the same key for each age. */

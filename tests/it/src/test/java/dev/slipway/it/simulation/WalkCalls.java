@@ -250,16 +250,12 @@ final class WalkCalls {
                           next,
                           call.risks().contains(Risk.Kind.IRREVERSIBLE) && upgrades(current, next));
                       if (call.risks().contains(Risk.Kind.WEAKENS_SECURITY)) {
-                        walk.tell(
-                            () ->
-                                walk.access.accept(
-                                    principal ->
-                                        user(next, principal)
-                                            .filter(
-                                                one ->
-                                                    !user(current, principal)
-                                                        .equals(Optional.of(one)))
-                                            .isPresent()));
+                        walk.tell(() ->
+                            walk.access.accept(principal ->
+                                user(next, principal)
+                                    .filter(
+                                        one -> !user(current, principal).equals(Optional.of(one)))
+                                    .isPresent()));
                       }
                       return next;
                     },
@@ -293,29 +289,27 @@ final class WalkCalls {
             || (call.keepsHold()
                 && hasState()
                 && simulation.read(() -> walk.irreversible.isHeld(stored)));
-    walk.tell(
-        () -> {
-          walk.records.request(spec, call::undoes);
-          walk.access.accept(call::undoes);
-          walk.irreversible.request(spec);
-          if (finalizes && !holds) {
-            walk.irreversible.requestFinalization(spec);
-          }
-          if (spec.security().isEmpty()) {
-            walk.access.endSecurity();
-          }
-          if (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
-              && !spec.kafka().storage().equals(stored.kafka().storage())) {
-            agreedStorage.add(spec.kafka().storage());
-          }
-          walk.irreversible.requestDeletion(
-              name ->
-                  isMoving(name)
-                      || (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
-                          && name.equals("volume data-shop-broker-" + spec.kafka().brokers()))
-                      || (spec.quorum() instanceof ZooKeeperSpec
-                          && name.startsWith("volume data-shop-controller-")));
-        });
+    walk.tell(() -> {
+      walk.records.request(spec, call::undoes);
+      walk.access.accept(call::undoes);
+      walk.irreversible.request(spec);
+      if (finalizes && !holds) {
+        walk.irreversible.requestFinalization(spec);
+      }
+      if (spec.security().isEmpty()) {
+        walk.access.endSecurity();
+      }
+      if (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
+          && !spec.kafka().storage().equals(stored.kafka().storage())) {
+        agreedStorage.add(spec.kafka().storage());
+      }
+      walk.irreversible.requestDeletion(name ->
+          isMoving(name)
+              || (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
+                  && name.equals("volume data-shop-broker-" + spec.kafka().brokers()))
+              || (spec.quorum() instanceof ZooKeeperSpec
+                  && name.startsWith("volume data-shop-controller-")));
+    });
   }
 
   private boolean isMoving(String name) {
@@ -343,15 +337,14 @@ final class WalkCalls {
       caller.before(
           dice.of("configmaps/shop-slipway", "configmaps/shop-broker", "pods/shop-broker-1"),
           () ->
-              walk.tell(
-                  () -> {
-                    if (!caller.isKilled()) {
-                      walk.note("  while the call runs:");
-                      isOvertaken = true;
-                      tool.run(walk, own);
-                      walk.produce();
-                    }
-                  }));
+              walk.tell(() -> {
+                if (!caller.isKilled()) {
+                  walk.note("  while the call runs:");
+                  isOvertaken = true;
+                  tool.run(walk, own);
+                  walk.produce();
+                }
+              }));
     }
     return run(call, caller);
   }
@@ -367,13 +360,12 @@ final class WalkCalls {
   void retry() {
     lastFailure
         .filter(Failure::isInterrupted)
-        .ifPresent(
-            first -> {
-              walk.note("the same call again:");
-              if (!run(first.call()) && !first.isOvertaken()) {
-                walk.exitCodes.checkRetry(lastFailure.orElseThrow().message());
-              }
-            });
+        .ifPresent(first -> {
+          walk.note("the same call again:");
+          if (!run(first.call()) && !first.isOvertaken()) {
+            walk.exitCodes.checkRetry(lastFailure.orElseThrow().message());
+          }
+        });
   }
 
   /** Runs a call that nothing disturbs, and returns whether it has succeeded. */
@@ -389,12 +381,10 @@ final class WalkCalls {
     boolean isDegraded = simulation.read(() -> !simulation.kubernetes.pending.isEmpty());
     simulation.change("a call begins", () -> {});
     Future<Optional<RuntimeException>> running =
-        caller.begin(
-            target ->
-                call.work()
-                    .accept(
-                        call,
-                        configured(isDegraded ? target.readyWithin(SHORT_LIMIT) : target, call)));
+        caller.begin(target ->
+            call.work()
+                .accept(
+                    call, configured(isDegraded ? target.readyWithin(SHORT_LIMIT) : target, call)));
     Deadline.never()
         .until(
             Duration.ofMillis(2),
@@ -407,44 +397,41 @@ final class WalkCalls {
         failure.isPresent() && caller.parts.stream().anyMatch(write -> !write.isOfLease());
     simulation.expireLease();
     simulation.settle();
-    failure.ifPresent(
-        e -> {
-          walk.note(
-              "  "
-                  + (caller.isKilled()
-                      ? "killed after " + caller.writes.size() + " writes"
-                      : String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
-          simulation.require(
-              caller.isKilled()
-                  || e instanceof ProvisioningException
-                  || e instanceof IllegalArgumentException
-                  || e instanceof IllegalStateException,
-              "a call fails with " + e);
-        });
+    failure.ifPresent(e -> {
+      walk.note(
+          "  "
+              + (caller.isKilled()
+                  ? "killed after " + caller.writes.size() + " writes"
+                  : String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+      simulation.require(
+          caller.isKilled()
+              || e instanceof ProvisioningException
+              || e instanceof IllegalArgumentException
+              || e instanceof IllegalStateException,
+          "a call fails with " + e);
+    });
     lastFailure =
-        failure.map(
-            e ->
-                new Failure(
-                    call,
-                    caller.isKilled() ? "fix: repeat the call" : message(e),
-                    caller.isKilled() || isRetryable(e),
-                    isOvertaken));
+        failure.map(e ->
+            new Failure(
+                call,
+                caller.isKilled() ? "fix: repeat the call" : message(e),
+                caller.isKilled() || isRetryable(e),
+                isOvertaken));
     stored =
         new StateReader(TargetContext.of(new Caller(simulation).options))
             .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .orElse(stored);
-    walk.tell(
-        () -> {
-          walk.records.end(stored, failure.isEmpty());
-          walk.access.end();
-          walk.access.forgetGrants(
-              principal -> !hadState || !user(before, principal).equals(user(stored, principal)));
-          if (failure.isEmpty() && call.isDeployment()) {
-            walk.access.finish(stored);
-            agreedStorage.clear();
-          }
-          walk.irreversible.requestDeletion(this::isMoving);
-        });
+    walk.tell(() -> {
+      walk.records.end(stored, failure.isEmpty());
+      walk.access.end();
+      walk.access.forgetGrants(
+          principal -> !hadState || !user(before, principal).equals(user(stored, principal)));
+      if (failure.isEmpty() && call.isDeployment()) {
+        walk.access.finish(stored);
+        agreedStorage.clear();
+      }
+      walk.irreversible.requestDeletion(this::isMoving);
+    });
     return failure.isEmpty();
   }
 

@@ -146,14 +146,11 @@ final class WalkCommands {
       walk.calls.agreeToMove(spec);
     }
     walk.calls.request(call, spec, accepted.contains(Risk.Kind.IRREVERSIBLE));
-    walk.tell(
-        () ->
-            walk.access.restoreOnly(
-                principal ->
-                    isApproved
-                        || !hasState
-                        || (accepted.contains(Risk.Kind.WEAKENS_SECURITY)
-                            && call.undoes(principal))));
+    walk.tell(() ->
+        walk.access.restoreOnly(principal ->
+            isApproved
+                || !hasState
+                || (accepted.contains(Risk.Kind.WEAKENS_SECURITY) && call.undoes(principal))));
   }
 
   private CommandRun diff(Call call, KubernetesTarget target, ClusterSpec spec) {

@@ -57,10 +57,8 @@ class WalkSimulationTest {
   private static Stream<DynamicTest> walks(String seeds) {
     return Stream.of(seeds.split(",", -1))
         .map(range -> range.split("-", -1))
-        .flatMapToLong(
-            ends ->
-                LongStream.rangeClosed(
-                    Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
+        .flatMapToLong(ends ->
+            LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
         .mapToObj(seed -> dynamicTest("walk " + seed, () -> walk(seed)));
   }
 

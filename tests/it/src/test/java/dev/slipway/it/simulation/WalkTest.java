@@ -76,9 +76,8 @@ class WalkTest {
         .flatExtracting(JavaClass::getDirectDependenciesFromSelf)
         .extracting(use -> use.getTargetClass().getName())
         .isNotEmpty()
-        .noneMatch(
-            name ->
-                name.matches("dev\\.slipway\\.(kubernetes|core\\.internal\\.(change|write)).*"));
+        .noneMatch(name ->
+            name.matches("dev\\.slipway\\.(kubernetes|core\\.internal\\.(change|write)).*"));
   }
 
   @Test

@@ -49,14 +49,13 @@ record Write(String request, String resource, String name, String detail, boolea
       return ((Collection<?>) ((Map.Entry<?, ?>) item).getValue())
           .stream()
               .map(AlterConfigOp.class::cast)
-              .map(
-                  change ->
-                      new Write(
-                          method,
-                          resource,
-                          config.name(),
-                          change.configEntry().name(),
-                          change.opType() == AlterConfigOp.OpType.DELETE));
+              .map(change ->
+                  new Write(
+                      method,
+                      resource,
+                      config.name(),
+                      change.configEntry().name(),
+                      change.opType() == AlterConfigOp.OpType.DELETE));
     }
     return Stream.of(
         switch (method) {

@@ -41,14 +41,13 @@ class BrokerFilesTest {
 
   private static ClusterSpec spec(MetadataMode mode, int count, String version) {
     return mode.begin("files", 1)
-        .kafka(
-            brokers ->
-                brokers
-                    .brokers(count)
-                    .version(version)
-                    .setting("log.retention.check.interval.ms", "200")
-                    .setting("log.cleaner.backoff.ms", "200")
-                    .setting("log.segment.delete.delay.ms", "1000"))
+        .kafka(brokers ->
+            brokers
+                .brokers(count)
+                .version(version)
+                .setting("log.retention.check.interval.ms", "200")
+                .setting("log.cleaner.backoff.ms", "200")
+                .setting("log.segment.delete.delay.ms", "1000"))
         .build();
   }
 
@@ -87,14 +86,13 @@ class BrokerFilesTest {
       assertThat(client.topic("kept").awaitValues(2)).containsExactlyInAnyOrder("tea", "milk");
       kafka.verify().orThrow();
       assertThat(kafka.nodes())
-          .allSatisfy(
-              node -> {
-                assertThat(node.state()).isEqualTo(ClusterNode.State.RUNNING);
-                assertThat(Files.readAllLines(node.log()))
-                    .filteredOn(
-                        line -> line.matches(".*(KafkaStorage|FileSystem|AccessDenied)Exception.*"))
-                    .isEmpty();
-              });
+          .allSatisfy(node -> {
+            assertThat(node.state()).isEqualTo(ClusterNode.State.RUNNING);
+            assertThat(Files.readAllLines(node.log()))
+                .filteredOn(
+                    line -> line.matches(".*(KafkaStorage|FileSystem|AccessDenied)Exception.*"))
+                .isEmpty();
+          });
     }
     assertThat(kafka.folder()).doesNotExist();
   }
@@ -246,15 +244,14 @@ class BrokerFilesTest {
   /** Waits for a condition, and fails at once if a node stops. */
   private static void await(EmbeddedDeployment kafka, Callable<Boolean> condition)
       throws Exception {
-    Until.met(
-        () -> {
-          for (ClusterNode node : kafka.nodes()) {
-            assertThat(node.state())
-                .as(() -> String.join("\n", node.lastLogLines()))
-                .isEqualTo(ClusterNode.State.RUNNING);
-          }
-          return condition.call();
-        });
+    Until.met(() -> {
+      for (ClusterNode node : kafka.nodes()) {
+        assertThat(node.state())
+            .as(() -> String.join("\n", node.lastLogLines()))
+            .isEqualTo(ClusterNode.State.RUNNING);
+      }
+      return condition.call();
+    });
   }
 
   private static Path logDirectory(EmbeddedDeployment kafka, int broker) {

@@ -70,20 +70,18 @@ class WindowsRefusalsTest {
 
   @Test
   void refusesNamesThatWindowsChanges(@TempDir Path temp) {
-    assertThatThrownBy(
-            () ->
-                cluster()
-                    .kraft()
-                    .kafka(kafka -> kafka.brokers(1).topic("orders").topic("Orders"))
-                    .deployTo(EmbeddedTarget.create()))
+    assertThatThrownBy(() ->
+            cluster()
+                .kraft()
+                .kafka(kafka -> kafka.brokers(1).topic("orders").topic("Orders"))
+                .deployTo(EmbeddedTarget.create()))
         .hasMessageContaining("The topics orders and Orders would share their folders");
     Assumptions.assumeTrue(System.getProperty("sun.jnu.encoding", "").equals("Cp1252"));
-    assertThatThrownBy(
-            () ->
-                cluster()
-                    .kraft()
-                    .kafka(1)
-                    .deployTo(EmbeddedTarget.create().dataIn(temp.resolve("данные"))))
+    assertThatThrownBy(() ->
+            cluster()
+                .kraft()
+                .kafka(1)
+                .deployTo(EmbeddedTarget.create().dataIn(temp.resolve("данные"))))
         .hasMessageContainingAll("данные", "code page", "dataIn(...)");
   }
 }

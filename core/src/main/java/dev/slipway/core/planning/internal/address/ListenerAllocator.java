@@ -79,16 +79,15 @@ public final class ListenerAllocator {
             .<IntFunction<Optional<String>>>map(
                 hosts -> broker -> inputs.hostOfBroker(hosts, broker))
             .orElse(broker -> Optional.empty());
-    return shares(
-        broker -> {
-          int port =
-              named.isEmpty() ? addresses.broker(broker, index, 0).port() : named.first() + broker;
-          String host = given.apply(broker).orElse(LoopbackAddresses.HOST);
-          return new Share(
-              Optional.empty(),
-              OptionalInt.of(port),
-              new Advertised.Known(new Endpoint(host, port), source));
-        });
+    return shares(broker -> {
+      int port =
+          named.isEmpty() ? addresses.broker(broker, index, 0).port() : named.first() + broker;
+      String host = given.apply(broker).orElse(LoopbackAddresses.HOST);
+      return new Share(
+          Optional.empty(),
+          OptionalInt.of(port),
+          new Advertised.Known(new Endpoint(host, port), source));
+    });
   }
 
   private List<Share> shares(IntFunction<Share> share) {

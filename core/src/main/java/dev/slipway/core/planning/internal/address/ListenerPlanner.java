@@ -153,10 +153,9 @@ public final class ListenerPlanner {
       int port =
           listener
               .port()
-              .orElseGet(
-                  () ->
-                      Optional.ofNullable(kept.get(kafkaName(listener.name())))
-                          .orElseGet(() -> free(used)));
+              .orElseGet(() ->
+                  Optional.ofNullable(kept.get(kafkaName(listener.name())))
+                      .orElseGet(() -> free(used)));
       used.add(port);
       ports.add(port);
     }

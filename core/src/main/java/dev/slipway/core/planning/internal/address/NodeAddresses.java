@@ -122,12 +122,11 @@ public final class NodeAddresses {
         Stream.of(common(kept), EnumSet.of(preferred), EnumSet.allOf(NodeAddressType.class))
             .flatMap(Set::stream);
     return order
-        .map(
-            kind ->
-                kubernetesNodes.stream()
-                    .filter(node -> node.state() == State.READY)
-                    .flatMap(node -> node.address(kind).stream())
-                    .toList())
+        .map(kind ->
+            kubernetesNodes.stream()
+                .filter(node -> node.state() == State.READY)
+                .flatMap(node -> node.address(kind).stream())
+                .toList())
         .filter(addresses -> !addresses.isEmpty())
         .findFirst()
         .orElse(List.of());

@@ -132,9 +132,8 @@ final class AccessChecks {
     List<PortAccess> unchanged =
         inputs
             .former()
-            .filter(
-                former ->
-                    former.security().filter(all -> allowed(all).containsAll(allowed)).isPresent())
+            .filter(former ->
+                former.security().filter(all -> allowed(all).containsAll(allowed)).isPresent())
             .map(former -> access(PlanningContext.of(former, inputs.facts())))
             .orElse(List.of());
     // A copy of another cluster has that cluster's ACLs.

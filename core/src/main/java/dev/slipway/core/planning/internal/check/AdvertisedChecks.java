@@ -109,33 +109,27 @@ public final class AdvertisedChecks {
       given
           .needs()
           .bootstrapHost()
-          .ifPresent(
-              host ->
-                  problems.error(
-                      ProblemCode.HOST_NOT_LOCAL,
-                      place,
-                      host,
-                      "An embedded cluster can't have a bootstrap host, since no Service leads to"
-                          + " all brokers.",
-                      "remove the bootstrap host"));
+          .ifPresent(host ->
+              problems.error(
+                  ProblemCode.HOST_NOT_LOCAL,
+                  place,
+                  host,
+                  "An embedded cluster can't have a bootstrap host, since no Service leads to"
+                      + " all brokers.",
+                  "remove the bootstrap host"));
     }
     listener
         .bootstrapAddress()
-        .filter(
-            address ->
-                listeners.stream()
-                        .flatMap(AdvertisedChecks::addresses)
-                        .filter(address::equals)
-                        .count()
-                    > 1)
-        .ifPresent(
-            address ->
-                problems.error(
-                    ProblemCode.ADVERTISED_DUPLICATE,
-                    place,
-                    address,
-                    "an address that no broker and no other listener has",
-                    "set another host for the bootstrap address"));
+        .filter(address ->
+            listeners.stream().flatMap(AdvertisedChecks::addresses).filter(address::equals).count()
+                > 1)
+        .ifPresent(address ->
+            problems.error(
+                ProblemCode.ADVERTISED_DUPLICATE,
+                place,
+                address,
+                "an address that no broker and no other listener has",
+                "set another host for the bootstrap address"));
   }
 
   private static Stream<Endpoint> addresses(ListenerPlan listener) {
@@ -233,46 +227,44 @@ public final class AdvertisedChecks {
     }
     common.stream()
         .findFirst()
-        .ifPresent(
-            kind -> {
-              List<String> without =
-                  facts.machines().stream()
-                      .filter(node -> node.state() == MachineFacts.State.READY)
-                      .filter(node -> node.address(kind).isEmpty())
-                      .map(MachineFacts::name)
-                      .toList();
-              if (!without.isEmpty()) {
-                problems.warning(
-                    ProblemCode.NODE_ADDRESSES_DIFFER,
-                    place,
-                    "no " + kind + " of " + listed(without),
-                    "Some Kubernetes nodes have no "
-                        + kind
-                        + ", so no broker advertises them: "
-                        + PrintableText.of(listed(without))
-                        + ".",
-                    "give these nodes an "
-                        + kind
-                        + ", or choose another type of address with prefer(...)");
-              }
-            });
+        .ifPresent(kind -> {
+          List<String> without =
+              facts.machines().stream()
+                  .filter(node -> node.state() == MachineFacts.State.READY)
+                  .filter(node -> node.address(kind).isEmpty())
+                  .map(MachineFacts::name)
+                  .toList();
+          if (!without.isEmpty()) {
+            problems.warning(
+                ProblemCode.NODE_ADDRESSES_DIFFER,
+                place,
+                "no " + kind + " of " + listed(without),
+                "Some Kubernetes nodes have no "
+                    + kind
+                    + ", so no broker advertises them: "
+                    + PrintableText.of(listed(without))
+                    + ".",
+                "give these nodes an "
+                    + kind
+                    + ", or choose another type of address with prefer(...)");
+          }
+        });
     new TreeMap<>(kubernetesNodes.silent(hosts))
-        .forEach(
-            (host, node) ->
-                problems.warning(
-                    ProblemCode.NODE_NOT_READY,
-                    place,
-                    host + " of " + node.name() + ", which is " + node.state().words(),
-                    "A broker advertises "
-                        + PrintableText.of(host)
-                        + ", the address of Kubernetes node "
-                        + PrintableText.of(node.name())
-                        + ", which is "
-                        + node.state().words()
-                        + ". The broker keeps this address as long as the node exists.",
-                    "repair the node. If the node and the data on its disks are lost for good,"
-                        + " delete its Node object and deploy again, which gives the broker another"
-                        + " address"));
+        .forEach((host, node) ->
+            problems.warning(
+                ProblemCode.NODE_NOT_READY,
+                place,
+                host + " of " + node.name() + ", which is " + node.state().words(),
+                "A broker advertises "
+                    + PrintableText.of(host)
+                    + ", the address of Kubernetes node "
+                    + PrintableText.of(node.name())
+                    + ", which is "
+                    + node.state().words()
+                    + ". The broker keeps this address as long as the node exists.",
+                "repair the node. If the node and the data on its disks are lost for good,"
+                    + " delete its Node object and deploy again, which gives the broker another"
+                    + " address"));
   }
 
   private static String listed(List<String> names) {

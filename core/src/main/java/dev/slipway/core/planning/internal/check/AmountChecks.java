@@ -43,11 +43,10 @@ final class AmountChecks {
     AmountChecks checks = new AmountChecks(problems);
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              checks.checkVolume(role.program(), nodes.storage());
-              checks.checkResources(role.program(), nodes.resources(), BESIDES_HEAP);
-            });
+        .forEach((role, nodes) -> {
+          checks.checkVolume(role.program(), nodes.storage());
+          checks.checkResources(role.program(), nodes.resources(), BESIDES_HEAP);
+        });
     inputs.monitoring().flatMap(MonitoringSpec::prometheus).ifPresent(checks::checkPrometheus);
   }
 
@@ -68,14 +67,13 @@ final class AmountChecks {
   private void checkCpu(String place, Optional<Cpu> amount) {
     amount
         .filter(given -> given.millis() >= MANY_CORES * 1_000 && given.millis() % 1_000 == 0)
-        .ifPresent(
-            given ->
-                problems.warning(
-                    ProblemCode.AMOUNT_TOO_LARGE,
-                    place,
-                    given + " cores",
-                    "fewer than " + MANY_CORES + ", since few Kubernetes nodes have more",
-                    "did you mean " + given + "m?"));
+        .ifPresent(given ->
+            problems.warning(
+                ProblemCode.AMOUNT_TOO_LARGE,
+                place,
+                given + " cores",
+                "fewer than " + MANY_CORES + ", since few Kubernetes nodes have more",
+                "did you mean " + given + "m?"));
   }
 
   private void checkVolume(String place, StorageSpec storage) {
@@ -88,14 +86,13 @@ final class AmountChecks {
   private void check(String place, Optional<DataSize> amount, DataSize min, int many) {
     amount
         .filter(given -> given.bytes() < min.bytes())
-        .ifPresent(
-            given ->
-                problems.error(
-                    ProblemCode.AMOUNT_TOO_SMALL,
-                    place,
-                    given.bytes() + " bytes",
-                    "at least " + min,
-                    "did you mean " + meant(given, many) + "?"));
+        .ifPresent(given ->
+            problems.error(
+                ProblemCode.AMOUNT_TOO_SMALL,
+                place,
+                given.bytes() + " bytes",
+                "at least " + min,
+                "did you mean " + meant(given, many) + "?"));
   }
 
   private static String meant(DataSize given, int many) {

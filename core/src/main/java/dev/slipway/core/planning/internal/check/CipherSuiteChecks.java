@@ -32,19 +32,17 @@ final class CipherSuiteChecks {
       Map<String, String> all = new HashMap<>(kafka);
       all.putAll(own);
       CipherSuites.ofListener(all, "listener.name.controller.")
-          .ifPresent(
-              suites ->
-                  check(own.containsKey(suites.setting()) ? "kraft" : "kafka", suites, problems));
+          .ifPresent(suites ->
+              check(own.containsKey(suites.setting()) ? "kraft" : "kafka", suites, problems));
     }
     inputs
         .zookeeper()
-        .ifPresent(
-            zookeeper -> {
-              CipherSuites.ofZooKeeperClient(kafka)
-                  .ifPresent(suites -> check("kafka", suites, problems));
-              CipherSuites.ofZooKeeper(zookeeper.settings())
-                  .forEach(suites -> check("zookeeper", suites, problems));
-            });
+        .ifPresent(zookeeper -> {
+          CipherSuites.ofZooKeeperClient(kafka)
+              .ifPresent(suites -> check("kafka", suites, problems));
+          CipherSuites.ofZooKeeper(zookeeper.settings())
+              .forEach(suites -> check("zookeeper", suites, problems));
+        });
   }
 
   private static boolean hasGivenKey(PlanningContext inputs, ListenerPlan listener) {

@@ -40,8 +40,7 @@ record ConfigProviders(Set<Set<String>> ofFiles) {
         .matcher(value)
         .results()
         .map(found -> found.group(1))
-        .anyMatch(
-            provider ->
-                ofFiles.stream().anyMatch(names -> provider == null || !names.contains(provider)));
+        .anyMatch(provider ->
+            ofFiles.stream().anyMatch(names -> provider == null || !names.contains(provider)));
   }
 }

@@ -21,27 +21,26 @@ final class DurabilityChecks {
         NodeStorage.of(inputs.spec().kafka()) instanceof StorageSpec.Persistent;
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              String place = role == NodeRole.CONTROLLER ? "kraft" : role.program();
-              // Only named volumes show that a cluster is meant for production.
-              if (nodes.storage() instanceof StorageSpec.Persistent) {
-                checkRequests(place, role, nodes.resources(), problems);
-              } else if (brokersHaveVolumes && nodes.storage() instanceof StorageSpec.Ephemeral) {
-                problems.warning(
-                    ProblemCode.METADATA_WITHOUT_VOLUME,
-                    place + ".storage",
-                    "ephemeral",
-                    "The brokers have volumes, but the "
-                        + plural(role)
-                        + " have none. If their pods are lost together,"
-                        + " the metadata is lost, and the"
-                        + " brokers can't use their data.",
-                    "set storage(persistent(...)) for the "
-                        + plural(role)
-                        + " too, before the first deployment");
-              }
-            });
+        .forEach((role, nodes) -> {
+          String place = role == NodeRole.CONTROLLER ? "kraft" : role.program();
+          // Only named volumes show that a cluster is meant for production.
+          if (nodes.storage() instanceof StorageSpec.Persistent) {
+            checkRequests(place, role, nodes.resources(), problems);
+          } else if (brokersHaveVolumes && nodes.storage() instanceof StorageSpec.Ephemeral) {
+            problems.warning(
+                ProblemCode.METADATA_WITHOUT_VOLUME,
+                place + ".storage",
+                "ephemeral",
+                "The brokers have volumes, but the "
+                    + plural(role)
+                    + " have none. If their pods are lost together,"
+                    + " the metadata is lost, and the"
+                    + " brokers can't use their data.",
+                "set storage(persistent(...)) for the "
+                    + plural(role)
+                    + " too, before the first deployment");
+          }
+        });
   }
 
   private static void checkRequests(

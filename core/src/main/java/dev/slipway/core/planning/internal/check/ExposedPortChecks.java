@@ -79,11 +79,10 @@ final class ExposedPortChecks {
         needs.forwarded()
             || needs
                 .hostSource()
-                .filter(
-                    hosts ->
-                        hosts instanceof HostSource.OfNodes
-                            ? needs.hasServices(ServiceType.NODE_PORT)
-                            : needs.bootstrapHost().isEmpty())
+                .filter(hosts ->
+                    hosts instanceof HostSource.OfNodes
+                        ? needs.hasServices(ServiceType.NODE_PORT)
+                        : needs.bootstrapHost().isEmpty())
                 .isPresent();
     if (!hasFixedHost || needs.namedPorts(inputs.brokers()).isEmpty()) {
       problems.error(

@@ -124,11 +124,10 @@ public final class FeatureChecks {
     for (ListenerSpec listener : spec.listeners()) {
       listener
           .port()
-          .ifPresent(
-              port ->
-                  requested.add(
-                      new RequestedFeature(
-                          Feature.PORTS, "listeners[" + listener.name() + "].port", port)));
+          .ifPresent(port ->
+              requested.add(
+                  new RequestedFeature(
+                      Feature.PORTS, "listeners[" + listener.name() + "].port", port)));
     }
   }
 

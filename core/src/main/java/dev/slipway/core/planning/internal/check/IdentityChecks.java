@@ -40,15 +40,14 @@ final class IdentityChecks {
     IdentityChecks checks = new IdentityChecks(inputs, problems);
     inputs
         .security()
-        .ifPresent(
-            security -> {
-              security.listeners().forEach(listener -> checks.checkListener(listener, listeners));
-              security.users().forEach(checks::checkUser);
-              IssuerChecks.run(inputs, problems);
-              if (security.allowAnonymous()) {
-                checks.checkAnonymous(security, listeners);
-              }
-            });
+        .ifPresent(security -> {
+          security.listeners().forEach(listener -> checks.checkListener(listener, listeners));
+          security.users().forEach(checks::checkUser);
+          IssuerChecks.run(inputs, problems);
+          if (security.allowAnonymous()) {
+            checks.checkAnonymous(security, listeners);
+          }
+        });
   }
 
   private void checkListener(ListenerSecuritySpec listener, List<ListenerPlan> all) {
@@ -203,10 +202,9 @@ final class IdentityChecks {
   private void checkAnonymous(SecuritySpec security, List<ListenerPlan> listeners) {
     boolean isAccepted =
         listeners.stream()
-            .anyMatch(
-                listener ->
-                    listener.audience() != ListenerPlan.Audience.BROKERS
-                        && listener.security().accepts(Authentication.NONE));
+            .anyMatch(listener ->
+                listener.audience() != ListenerPlan.Audience.BROKERS
+                    && listener.security().accepts(Authentication.NONE));
     if (!isAccepted) {
       problems.error(
           ProblemCode.LISTENER_SECURITY,
@@ -216,17 +214,15 @@ final class IdentityChecks {
           "use secured(...) without allowAnonymous(true)");
     }
     security.users().stream()
-        .filter(
-            user ->
-                user.name().equalsIgnoreCase("anonymous")
-                    || user.authentication().equals(Optional.of(Authentication.NONE)))
-        .forEach(
-            user ->
-                problems.error(
-                    ProblemCode.USER_INVALID,
-                    "security.users[" + user.name() + "].name",
-                    user.name(),
-                    "With encrypted() or allowAnonymous(true), the user 'anonymous' stands for all clients without credentials.",
-                    "remove the user, or use secured(...) without allowAnonymous(true)"));
+        .filter(user ->
+            user.name().equalsIgnoreCase("anonymous")
+                || user.authentication().equals(Optional.of(Authentication.NONE)))
+        .forEach(user ->
+            problems.error(
+                ProblemCode.USER_INVALID,
+                "security.users[" + user.name() + "].name",
+                user.name(),
+                "With encrypted() or allowAnonymous(true), the user 'anonymous' stands for all clients without credentials.",
+                "remove the user, or use secured(...) without allowAnonymous(true)"));
   }
 }

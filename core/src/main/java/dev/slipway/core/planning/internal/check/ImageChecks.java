@@ -27,17 +27,16 @@ final class ImageChecks {
     texts.stream()
         .filter(
             text -> text.format() == TextFormat.IMAGE && TextSyntax.isImageWithoutTag(text.value()))
-        .forEach(
-            text ->
-                problems.warning(
-                    ProblemCode.IMAGE_UNTAGGED,
-                    text.place(),
-                    text.value(),
-                    "The image "
-                        + PrintableText.of(text.value())
-                        + " has no tag or digest, so a pod may start"
-                        + " with a newer version at any restart.",
-                    "add the tag of the specified version"));
+        .forEach(text ->
+            problems.warning(
+                ProblemCode.IMAGE_UNTAGGED,
+                text.place(),
+                text.value(),
+                "The image "
+                    + PrintableText.of(text.value())
+                    + " has no tag or digest, so a pod may start"
+                    + " with a newer version at any restart.",
+                "add the tag of the specified version"));
     if (inputs.facts() instanceof KubernetesFacts) {
       KafkaSpec kafka = inputs.spec().kafka();
       if (Version.of(kafka.version()).isPresent()) {
@@ -45,14 +44,13 @@ final class ImageChecks {
             .image()
             .flatMap(KafkaImage::version)
             .filter(tagged -> !Optional.of(tagged).equals(BrokerProtocol.of(kafka.version())))
-            .ifPresent(
-                tagged ->
-                    problems.warning(
-                        ProblemCode.IMAGE_OF_OTHER_VERSION,
-                        "kafka.image",
-                        kafka.image().orElseThrow(),
-                        "an image of Kafka " + kafka.version() + ", as in kafka.version",
-                        "set version(...) to the version in the image"));
+            .ifPresent(tagged ->
+                problems.warning(
+                    ProblemCode.IMAGE_OF_OTHER_VERSION,
+                    "kafka.image",
+                    kafka.image().orElseThrow(),
+                    "an image of Kafka " + kafka.version() + ", as in kafka.version",
+                    "set version(...) to the version in the image"));
         checkPublished(
             "kafka.version",
             kafka.version(),

@@ -38,14 +38,13 @@ final class IssuerChecks {
     inputs
         .deployed()
         .flatMap(ClusterSpec::security)
-        .ifPresent(
-            deployed -> {
-              Issuer.KINDS.forEach(kind -> checks.checkFirst(kind, deployed));
-              checks
-                  .security
-                  .listeners()
-                  .forEach(listener -> checks.checkTrustStore(listener, deployed));
-            });
+        .ifPresent(deployed -> {
+          Issuer.KINDS.forEach(kind -> checks.checkFirst(kind, deployed));
+          checks
+              .security
+              .listeners()
+              .forEach(listener -> checks.checkTrustStore(listener, deployed));
+        });
   }
 
   private void checkUser(UserSpec user) {
@@ -92,16 +91,15 @@ final class IssuerChecks {
     }
     users(security, kind)
         .filter(user -> user.issuer().isEmpty())
-        .forEach(
-            user ->
-                problems.error(
-                    ProblemCode.ISSUERS_SHARE_USERS,
-                    place(user),
-                    "none",
-                    "Another user names its issuer, which separates the users of "
-                        + names(sharing)
-                        + ". The clients of this user may depend on any of these issuers.",
-                    "add issuer(...) to this user too"));
+        .forEach(user ->
+            problems.error(
+                ProblemCode.ISSUERS_SHARE_USERS,
+                place(user),
+                "none",
+                "Another user names its issuer, which separates the users of "
+                    + names(sharing)
+                    + ". The clients of this user may depend on any of these issuers.",
+                "add issuer(...) to this user too"));
   }
 
   /** Refuses a change that gives the ACLs of the first issuer's users to another issuer. */

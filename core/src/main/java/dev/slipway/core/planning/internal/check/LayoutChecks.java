@@ -63,9 +63,8 @@ final class LayoutChecks {
       checks.checkNames();
       facts
           .deployed()
-          .ifPresent(
-              deployed ->
-                  inputs.nodes().keySet().forEach(role -> checks.checkUnchanged(role, deployed)));
+          .ifPresent(deployed ->
+              inputs.nodes().keySet().forEach(role -> checks.checkUnchanged(role, deployed)));
     }
   }
 
@@ -125,9 +124,8 @@ final class LayoutChecks {
     Map<Integer, String> numbers = new HashMap<>();
     inputs
         .rules()
-        .ifPresent(
-            rules ->
-                rules.reservedPorts().forEach(port -> numbers.put(port, "a port of the mesh")));
+        .ifPresent(rules ->
+            rules.reservedPorts().forEach(port -> numbers.put(port, "a port of the mesh")));
     // Monitoring and security can be added later, when the layout can't change.
     if (role == NodeRole.ZOOKEEPER) {
       numbers.put(KubernetesPorts.ZOOKEEPER_METRICS, "the port for metrics");
@@ -181,20 +179,19 @@ final class LayoutChecks {
             "rename the port");
       }
       port.number()
-          .ifPresent(
-              number -> {
-                String other = numbers.putIfAbsent(number, "the port " + use);
-                if (other != null || !PortRange.UNPRIVILEGED.contains(number)) {
-                  reject(
-                      role,
-                      "ports[" + use + "].number",
-                      number,
-                      other == null
-                          ? PortRange.UNPRIVILEGED.toString()
-                          : "another number than " + other,
-                      "choose another port");
-                }
-              });
+          .ifPresent(number -> {
+            String other = numbers.putIfAbsent(number, "the port " + use);
+            if (other != null || !PortRange.UNPRIVILEGED.contains(number)) {
+              reject(
+                  role,
+                  "ports[" + use + "].number",
+                  number,
+                  other == null
+                      ? PortRange.UNPRIVILEGED.toString()
+                      : "another number than " + other,
+                  "choose another port");
+            }
+          });
     }
   }
 
@@ -246,31 +243,28 @@ final class LayoutChecks {
           "add both labels");
     }
     labels.keySet().stream()
-        .filter(
-            key ->
-                key.startsWith("slipway.dev/")
-                    || Set.of("app.kubernetes.io/managed-by", "app.kubernetes.io/version")
-                        .contains(key))
-        .forEach(
-            key ->
-                reject(
-                    role,
-                    "selectorLabels",
-                    key,
-                    "The label "
-                        + PrintableText.of(key)
-                        + " can't be in a selector, since Slipway sets its value.",
-                    "remove the label"));
+        .filter(key ->
+            key.startsWith("slipway.dev/")
+                || Set.of("app.kubernetes.io/managed-by", "app.kubernetes.io/version")
+                    .contains(key))
+        .forEach(key ->
+            reject(
+                role,
+                "selectorLabels",
+                key,
+                "The label "
+                    + PrintableText.of(key)
+                    + " can't be in a selector, since Slipway sets its value.",
+                "remove the label"));
     Stream<String> others =
         Stream.concat(
             Stream.of(NodeRole.values())
                 .filter(other -> other != role)
                 .map(other -> layout(other).component())
                 // Brokers that are controllers may be named after either role.
-                .filter(
-                    word ->
-                        !(inputs.spec().quorum() instanceof CombinedKraft
-                            && word.equals(NodeRole.CONTROLLER.word()))),
+                .filter(word ->
+                    !(inputs.spec().quorum() instanceof CombinedKraft
+                        && word.equals(NodeRole.CONTROLLER.word()))),
             Stream.concat(
                 Stream.of("cluster"),
                 Stream.of(CompanionPlan.Role.values()).map(CompanionPlan.Role::word)));
@@ -288,28 +282,26 @@ final class LayoutChecks {
     Map<String, String> owners = new HashMap<>();
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              NodeLayout layout = layout(role);
-              checkUnique(role, "statefulSet", "StatefulSet", layout.statefulSet(), owners);
-              checkUnique(role, "headlessService", "Service", layout.headlessService(), owners);
-              if (role != NodeRole.CONTROLLER) {
-                checkUnique(role, "clientService", "Service", layout.clientService(), owners);
-              } else {
-                nodes
-                    .layout()
-                    .clientService()
-                    .ifPresent(
-                        name ->
-                            reject(
-                                role,
-                                "clientService",
-                                name,
-                                "Controllers have no Service for clients.",
-                                "remove the option"));
-              }
-              nodes.layout().statefulSet().ifPresent(name -> checkLength(role, name));
-            });
+        .forEach((role, nodes) -> {
+          NodeLayout layout = layout(role);
+          checkUnique(role, "statefulSet", "StatefulSet", layout.statefulSet(), owners);
+          checkUnique(role, "headlessService", "Service", layout.headlessService(), owners);
+          if (role != NodeRole.CONTROLLER) {
+            checkUnique(role, "clientService", "Service", layout.clientService(), owners);
+          } else {
+            nodes
+                .layout()
+                .clientService()
+                .ifPresent(name ->
+                    reject(
+                        role,
+                        "clientService",
+                        name,
+                        "Controllers have no Service for clients.",
+                        "remove the option"));
+          }
+          nodes.layout().statefulSet().ifPresent(name -> checkLength(role, name));
+        });
   }
 
   private void checkUnique(
@@ -333,14 +325,10 @@ final class LayoutChecks {
         role == NodeRole.BROKER
             ? inputs.spec().listeners().stream()
                 .filter(ListenerSpec::hasExposure)
-                .mapToInt(
-                    listener ->
-                        Math.max(
-                            inputs
-                                .names()
-                                .loadBalancer(inputs.brokers() - 1, listener.name())
-                                .length(),
-                            NameChecks.service(inputs, inputs.brokers() - 1, listener).length()))
+                .mapToInt(listener ->
+                    Math.max(
+                        inputs.names().loadBalancer(inputs.brokers() - 1, listener.name()).length(),
+                        NameChecks.service(inputs, inputs.brokers() - 1, listener).length()))
                 .max()
                 .orElse(0)
             : 0;
@@ -361,19 +349,18 @@ final class LayoutChecks {
   private void checkUnchanged(NodeRole role, ClusterSpec deployed) {
     NodeLayout.nodes(deployed, role)
         .filter(before -> !NodeLayout.of(deployed, role).equals(layout(role)))
-        .ifPresent(
-            before ->
-                problems.error(
-                    ProblemCode.LAYOUT_CHANGED,
-                    role.program() + ".layout",
-                    NodeLayout.nodes(inputs.spec(), role).orElseThrow().layout(),
-                    "The layout of existing nodes can't change, since their data and addresses"
-                        + " depend on it. The deployed layout is "
-                        + (before.layout().equals(LayoutSpec.builder().build())
-                            ? "the default"
-                            : before.layout())
-                        + ".",
-                    "keep the deployed layout, or back up the cluster and restore it under"
-                        + " another name"));
+        .ifPresent(before ->
+            problems.error(
+                ProblemCode.LAYOUT_CHANGED,
+                role.program() + ".layout",
+                NodeLayout.nodes(inputs.spec(), role).orElseThrow().layout(),
+                "The layout of existing nodes can't change, since their data and addresses"
+                    + " depend on it. The deployed layout is "
+                    + (before.layout().equals(LayoutSpec.builder().build())
+                        ? "the default"
+                        : before.layout())
+                    + ".",
+                "keep the deployed layout, or back up the cluster and restore it under"
+                    + " another name"));
   }
 }

@@ -47,9 +47,8 @@ public final class LimitChecks {
         "partitions",
         problems);
     spec.security()
-        .ifPresent(
-            security ->
-                checkMax(MAX_USERS, security.users().size(), "security.users", "users", problems));
+        .ifPresent(security ->
+            checkMax(MAX_USERS, security.users().size(), "security.users", "users", problems));
   }
 
   private static void checkMax(

@@ -36,16 +36,15 @@ final class ListenerSecurityChecks {
       String fix,
       ProblemList problems) {
     new TreeMap<>(settings)
-        .forEach(
-            (key, value) -> {
-              if (TLS_OR_SASL.matcher(key).matches()) {
-                problems.warning(
-                    ProblemCode.SETTING_WITHOUT_EFFECT,
-                    place + "[" + key + "]",
-                    SettingChecks.valueForWarning(inputs.ofBrokers().nearest(key), value),
-                    "The setting has no effect, since all listeners are PLAINTEXT.",
-                    fix);
-              }
-            });
+        .forEach((key, value) -> {
+          if (TLS_OR_SASL.matcher(key).matches()) {
+            problems.warning(
+                ProblemCode.SETTING_WITHOUT_EFFECT,
+                place + "[" + key + "]",
+                SettingChecks.valueForWarning(inputs.ofBrokers().nearest(key), value),
+                "The setting has no effect, since all listeners are PLAINTEXT.",
+                fix);
+          }
+        });
   }
 }

@@ -20,30 +20,25 @@ public final class MaskedSecretChecks {
     MaskedSecretChecks checks = new MaskedSecretChecks(problems);
     inputs
         .zookeeper()
-        .ifPresent(
-            zookeeper -> {
-              checks.checkSettings("zookeeper", zookeeper.settings());
-              checks.checkEnvironment("zookeeper", zookeeper.pod());
-            });
+        .ifPresent(zookeeper -> {
+          checks.checkSettings("zookeeper", zookeeper.settings());
+          checks.checkEnvironment("zookeeper", zookeeper.pod());
+        });
     inputs
         .kraft()
-        .ifPresent(
-            kraft -> {
-              checks.checkSettings("kraft", kraft.settings());
-              checks.checkEnvironment("kraft", kraft.pod());
-            });
+        .ifPresent(kraft -> {
+          checks.checkSettings("kraft", kraft.settings());
+          checks.checkEnvironment("kraft", kraft.pod());
+        });
     checks.checkSettings("kafka", inputs.spec().kafka().settings());
     checks.checkEnvironment("kafka", inputs.spec().kafka().pod());
     inputs
         .sasl()
         .map(SaslSpec::passwords)
         .orElse(Map.of())
-        .forEach(
-            (user, password) ->
-                checks.check(
-                    "kafka.sasl.passwords[" + user + "]",
-                    password,
-                    "password(\"" + user + "\", ...)"));
+        .forEach((user, password) ->
+            checks.check(
+                "kafka.sasl.passwords[" + user + "]", password, "password(\"" + user + "\", ...)"));
     inputs
         .spec()
         .kafka()
@@ -53,22 +48,20 @@ public final class MaskedSecretChecks {
   }
 
   private void checkSettings(String of, Map<String, String> settings) {
-    settings.forEach(
-        (key, value) -> {
-          if (Secrets.isSecret(key)) {
-            check(of + ".settings[" + key + "]", value, "setting(\"" + key + "\", ...)");
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (Secrets.isSecret(key)) {
+        check(of + ".settings[" + key + "]", value, "setting(\"" + key + "\", ...)");
+      }
+    });
   }
 
   private void checkEnvironment(String of, PodSpec pod) {
     pod.environment()
-        .forEach(
-            (name, value) ->
-                check(
-                    of + ".pod.environment[" + name + "]",
-                    value,
-                    "environment(\"" + name + "\", ...)"));
+        .forEach((name, value) ->
+            check(
+                of + ".pod.environment[" + name + "]",
+                value,
+                "environment(\"" + name + "\", ...)"));
   }
 
   private void check(String place, String value, String word) {

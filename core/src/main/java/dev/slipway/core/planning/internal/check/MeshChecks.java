@@ -63,20 +63,19 @@ public final class MeshChecks {
     checkReservedPorts(mesh, rules);
     rules
         .reservedUid()
-        .ifPresent(
-            uid -> {
-              if (inputs.nodes().keySet().stream()
-                  .anyMatch(role -> inputs.names().layout(role).userId() == uid)) {
-                problems.error(
-                    ProblemCode.MESH_UID_RESERVED,
-                    "mesh",
-                    uid,
-                    "The sidecar and Kafka or ZooKeeper both run with user id "
-                        + uid
-                        + ", so the traffic of these nodes would bypass the mesh.",
-                    "set another user id for the sidecar of " + mesh.kind());
-              }
-            });
+        .ifPresent(uid -> {
+          if (inputs.nodes().keySet().stream()
+              .anyMatch(role -> inputs.names().layout(role).userId() == uid)) {
+            problems.error(
+                ProblemCode.MESH_UID_RESERVED,
+                "mesh",
+                uid,
+                "The sidecar and Kafka or ZooKeeper both run with user id "
+                    + uid
+                    + ", so the traffic of these nodes would bypass the mesh.",
+                "set another user id for the sidecar of " + mesh.kind());
+          }
+        });
     if (!rules.dotInIdentityAllowed()) {
       checkIdentities(mesh, "clients", inputs.spec().clients());
     }
@@ -85,17 +84,16 @@ public final class MeshChecks {
 
     rules
         .mostExcludedPorts()
-        .ifPresent(
-            max -> {
-              if (rules.outsiders() == Outsiders.PORT_EXCLUDED && bypassing.size() > max) {
-                problems.error(
-                    ProblemCode.MESH_EXCLUDES_TOO_MANY,
-                    "listeners",
-                    bypassing.size() + " listeners for external clients",
-                    "<= " + max + ", the most ports that " + mesh.kind() + " can exclude",
-                    "expose fewer listeners");
-              }
-            });
+        .ifPresent(max -> {
+          if (rules.outsiders() == Outsiders.PORT_EXCLUDED && bypassing.size() > max) {
+            problems.error(
+                ProblemCode.MESH_EXCLUDES_TOO_MANY,
+                "listeners",
+                bypassing.size() + " listeners for external clients",
+                "<= " + max + ", the most ports that " + mesh.kind() + " can exclude",
+                "expose fewer listeners");
+          }
+        });
     if (!rules.authorizesOnServer()) {
       problems.warning(
           ProblemCode.MESH_AUTHORIZES_CLIENT_SIDE,
@@ -130,19 +128,17 @@ public final class MeshChecks {
                 new ExposedPort("kafka.internalPort", inputs.internalPort())),
             spec.listeners().stream()
                 .filter(listener -> listener.port().isPresent())
-                .map(
-                    listener ->
-                        new ExposedPort(
-                            "listeners[" + listener.name() + "].port", listener.port().getAsInt())))
+                .map(listener ->
+                    new ExposedPort(
+                        "listeners[" + listener.name() + "].port", listener.port().getAsInt())))
         .filter(port -> rules.reservedPorts().contains(port.number))
-        .forEach(
-            port ->
-                problems.error(
-                    ProblemCode.MESH_PORT_RESERVED,
-                    port.place,
-                    port.number,
-                    "a port that the containers of " + mesh.kind() + " do not use",
-                    "choose another port, such as " + KubernetesPorts.FIRST_EXTERNAL));
+        .forEach(port ->
+            problems.error(
+                ProblemCode.MESH_PORT_RESERVED,
+                port.place,
+                port.number,
+                "a port that the containers of " + mesh.kind() + " do not use",
+                "choose another port, such as " + KubernetesPorts.FIRST_EXTERNAL));
   }
 
   private void checkIdentities(MeshSpec mesh, String place, List<ServiceAccount> identities) {

@@ -23,52 +23,47 @@ final class MetadataModeChecks {
     ClusterSpec next = inputs.spec();
     inputs
         .deployed()
-        .filter(
-            deployed ->
-                deployed.quorum() instanceof ZooKeeperSpec
-                    && next.quorum() instanceof ZooKeeperSpec)
+        .filter(deployed ->
+            deployed.quorum() instanceof ZooKeeperSpec && next.quorum() instanceof ZooKeeperSpec)
         .map(deployed -> deployed.namespaces().zookeeper())
         .filter(before -> !before.equals(next.namespaces().zookeeper()))
-        .ifPresent(
-            before ->
-                problems.error(
-                    ProblemCode.KEEPER_CHANGED,
-                    "namespaces.zookeeper",
-                    next.namespaces().zookeeper(),
-                    "The existing cluster keeps its metadata in the ZooKeeper servers of namespace "
-                        + before
-                        + ". Servers in another namespace would be empty.",
-                    "keep the namespace "
-                        + before
-                        + ", or create a new, empty cluster under another name"));
+        .ifPresent(before ->
+            problems.error(
+                ProblemCode.KEEPER_CHANGED,
+                "namespaces.zookeeper",
+                next.namespaces().zookeeper(),
+                "The existing cluster keeps its metadata in the ZooKeeper servers of namespace "
+                    + before
+                    + ". Servers in another namespace would be empty.",
+                "keep the namespace "
+                    + before
+                    + ", or create a new, empty cluster under another name"));
     inputs
         .deployed()
         .map(deployed -> quorum(deployed, inputs.spec()))
         .map(MetadataModeChecks::keeper)
         .filter(before -> !before.equals(keeper(inputs.spec().quorum())))
-        .ifPresent(
-            before ->
-                problems.error(
-                    ProblemCode.KEEPER_CHANGED,
-                    "quorum",
-                    keeper(inputs.spec().quorum()),
-                    "The existing cluster keeps its metadata in "
-                        + PrintableText.of(before)
-                        + ". The metadata can't be moved to "
-                        + PrintableText.of(keeper(inputs.spec().quorum()))
-                        + ".",
-                    "keep the deployed quorum, or create a new, empty cluster under another"
-                        + " name; a deployment can only migrate from ZooKeeper to kraft(n)"));
+        .ifPresent(before ->
+            problems.error(
+                ProblemCode.KEEPER_CHANGED,
+                "quorum",
+                keeper(inputs.spec().quorum()),
+                "The existing cluster keeps its metadata in "
+                    + PrintableText.of(before)
+                    + ". The metadata can't be moved to "
+                    + PrintableText.of(keeper(inputs.spec().quorum()))
+                    + ".",
+                "keep the deployed quorum, or create a new, empty cluster under another"
+                    + " name; a deployment can only migrate from ZooKeeper to kraft(n)"));
   }
 
   /** Returns the quorum with the metadata. Controllers have it when a migration is finalized. */
   private static MetadataQuorum quorum(ClusterSpec deployed, ClusterSpec next) {
     return deployed
         .migration()
-        .filter(
-            migration ->
-                migration.phase() == MigrationSpec.Phase.FINALIZATION
-                    && next.quorum() instanceof KraftSpec)
+        .filter(migration ->
+            migration.phase() == MigrationSpec.Phase.FINALIZATION
+                && next.quorum() instanceof KraftSpec)
         .<MetadataQuorum>map(MigrationSpec::controllers)
         .orElseGet(deployed::quorum);
   }

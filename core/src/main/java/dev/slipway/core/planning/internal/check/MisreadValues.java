@@ -94,9 +94,8 @@ public final class MisreadValues {
     spec.security().ifPresent(this::checkSecurity);
     spec.monitoring()
         .flatMap(MonitoringSpec::rules)
-        .map(
-            rules ->
-                repeatedKeys("monitoring.rules", rules, Optional.of(ProblemCode.MONITORING_VALUE)))
+        .map(rules ->
+            repeatedKeys("monitoring.rules", rules, Optional.of(ProblemCode.MONITORING_VALUE)))
         .ifPresent(found::addAll);
     return found;
   }
@@ -149,27 +148,24 @@ public final class MisreadValues {
       }
     }
     new TreeMap<>(spec.kafka().sasl().map(SaslSpec::passwords).orElse(Map.of()))
-        .forEach(
-            (user, password) -> {
-              if (Placeholders.isInText(password)) {
-                refusePlaceholder("kafka.sasl.passwords[" + user + "]", Secrets.MASK);
-              }
-            });
+        .forEach((user, password) -> {
+          if (Placeholders.isInText(password)) {
+            refusePlaceholder("kafka.sasl.passwords[" + user + "]", Secrets.MASK);
+          }
+        });
   }
 
   /** Checks the settings of the server itself, since a plug-in may fill in placeholders. */
   private void checkSettings(String of, Map<String, String> settings, SettingsCatalog catalog) {
     new TreeMap<>(settings)
-        .forEach(
-            (key, value) -> {
-              if ((isStored && Secrets.isMasked(value))
-                  || (Placeholders.isInText(value)
-                      && catalog.knows(key)
-                      && SettingChecks.accepts(key, value, catalog))) {
-                refusePlaceholder(
-                    of + ".settings[" + key + "]", PrintableText.ofSetting(key, value));
-              }
-            });
+        .forEach((key, value) -> {
+          if ((isStored && Secrets.isMasked(value))
+              || (Placeholders.isInText(value)
+                  && catalog.knows(key)
+                  && SettingChecks.accepts(key, value, catalog))) {
+            refusePlaceholder(of + ".settings[" + key + "]", PrintableText.ofSetting(key, value));
+          }
+        });
   }
 
   private void checkSecurity(SecuritySpec security) {
@@ -180,11 +176,9 @@ public final class MisreadValues {
     security.acls().forEach(acl -> checkWildcard("security.acls", acl));
     security
         .users()
-        .forEach(
-            user ->
-                user.acls()
-                    .forEach(
-                        acl -> checkWildcard("security.users[" + user.name() + "].acls", acl)));
+        .forEach(user ->
+            user.acls()
+                .forEach(acl -> checkWildcard("security.users[" + user.name() + "].acls", acl)));
     for (QuotaSpec quota : security.quotas()) {
       for (Optional<String> name : List.of(quota.user(), quota.clientId())) {
         name.filter(text -> !text.equals(QuotaSpec.DEFAULT) && Placeholders.isInName(text))
@@ -251,16 +245,15 @@ public final class MisreadValues {
   private static List<MisreadValue> repeatedKeys(
       String place, String rules, Optional<ProblemCode> refusal) {
     return ExporterRules.repeatedLists(rules).stream()
-        .map(
-            key ->
-                new MisreadValue(
-                    place,
-                    key,
-                    "The rules have the list '"
-                        + key
-                        + "' more than once. The JMX exporter gets only the last one.",
-                    "join the lists under one key",
-                    refusal))
+        .map(key ->
+            new MisreadValue(
+                place,
+                key,
+                "The rules have the list '"
+                    + key
+                    + "' more than once. The JMX exporter gets only the last one.",
+                "join the lists under one key",
+                refusal))
         .toList();
   }
 

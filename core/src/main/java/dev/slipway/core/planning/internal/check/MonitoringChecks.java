@@ -53,19 +53,17 @@ final class MonitoringChecks {
     }
     inputs.zookeeper().stream()
         .flatMap(zookeeper -> zookeeper.settings().entrySet().stream())
-        .filter(
-            setting ->
-                setting.getKey().equals(PROVIDER + "className")
-                    || setting.getKey().equals(PROVIDER + "httpPort"))
-        .forEach(
-            setting ->
-                problems.error(
-                    ProblemCode.SETTING_OWNED,
-                    "zookeeper.settings[" + setting.getKey() + "]",
-                    setting.getValue(),
-                    "Slipway manages this setting, since monitoring(...) collects the metrics"
-                        + " of the nodes.",
-                    "remove the setting, or use monitoring(m -> m.nodes(false))"));
+        .filter(setting ->
+            setting.getKey().equals(PROVIDER + "className")
+                || setting.getKey().equals(PROVIDER + "httpPort"))
+        .forEach(setting ->
+            problems.error(
+                ProblemCode.SETTING_OWNED,
+                "zookeeper.settings[" + setting.getKey() + "]",
+                setting.getValue(),
+                "Slipway manages this setting, since monitoring(...) collects the metrics"
+                    + " of the nodes.",
+                "remove the setting, or use monitoring(m -> m.nodes(false))"));
   }
 
   /**
@@ -89,14 +87,13 @@ final class MonitoringChecks {
     prometheus
         .resources()
         .heap()
-        .ifPresent(
-            heap ->
-                problems.error(
-                    ProblemCode.MONITORING_VALUE,
-                    "monitoring.prometheus.resources.heap",
-                    heap,
-                    "Prometheus has no heap size, since it doesn't run in a JVM.",
-                    "replace heap(...) with memory(...)"));
+        .ifPresent(heap ->
+            problems.error(
+                ProblemCode.MONITORING_VALUE,
+                "monitoring.prometheus.resources.heap",
+                heap,
+                "Prometheus has no heap size, since it doesn't run in a JVM.",
+                "replace heap(...) with memory(...)"));
     if (prometheus.interval().compareTo(prometheus.alertAfter()) > 0) {
       problems.error(
           ProblemCode.MONITORING_VALUE,

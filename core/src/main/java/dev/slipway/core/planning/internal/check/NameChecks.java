@@ -74,9 +74,8 @@ public final class NameChecks {
                             names.clientService(NodeRole.BROKER),
                             names.node(NodeRole.BROKER, lastBroker))),
                     inputs.spec().listeners().stream()
-                        .filter(
-                            listener ->
-                                listener.hasExposure() && TextSyntax.isListener(listener.name()))
+                        .filter(listener ->
+                            listener.hasExposure() && TextSyntax.isListener(listener.name()))
                         .mapToInt(listener -> service(inputs, lastBroker, listener).length()))
                 .max()
                 .orElse(0)

@@ -41,12 +41,11 @@ final class NetworkPolicyChecks {
       inputs
           .spec()
           .networkPolicies()
-          .ifPresent(
-              policies -> {
-                NetworkPolicyChecks checks = new NetworkPolicyChecks(inputs, policies, problems);
-                checks.checkClients(listeners);
-                checks.checkScrapers();
-              });
+          .ifPresent(policies -> {
+            NetworkPolicyChecks checks = new NetworkPolicyChecks(inputs, policies, problems);
+            checks.checkClients(listeners);
+            checks.checkScrapers();
+          });
     }
   }
 
@@ -58,15 +57,14 @@ final class NetworkPolicyChecks {
         .map(NetworkPeers::listener)
         .distinct()
         .filter(name -> !names.contains(name))
-        .forEach(
-            name ->
-                problems.error(
-                    ProblemCode.NETWORK_PEER_INVALID,
-                    CLIENTS + ".listener",
-                    name,
-                    "one of " + names,
-                    "use the name of a listener for clients, or omit the name to select the"
-                        + " listener 'client'"));
+        .forEach(name ->
+            problems.error(
+                ProblemCode.NETWORK_PEER_INVALID,
+                CLIENTS + ".listener",
+                name,
+                "one of " + names,
+                "use the name of a listener for clients, or omit the name to select the"
+                    + " listener 'client'"));
     List<List<NetworkPeerSpec>> ofPods = new ArrayList<>();
     for (ListenerPlan listener : ofClients) {
       List<NetworkPeerSpec> peers = NetworkPeers.of(policies, listener);
@@ -105,14 +103,13 @@ final class NetworkPolicyChecks {
     policies.scrapers().stream()
         .flatMap(scraper -> scraper.listener().stream())
         .distinct()
-        .forEach(
-            name ->
-                problems.error(
-                    ProblemCode.NETWORK_PEER_INVALID,
-                    SCRAPERS + ".listener",
-                    name,
-                    "A scraper can't have a listener, since it connects only to the metrics ports.",
-                    "remove listener(...) from the scraper, or use client(...)"));
+        .forEach(name ->
+            problems.error(
+                ProblemCode.NETWORK_PEER_INVALID,
+                SCRAPERS + ".listener",
+                name,
+                "A scraper can't have a listener, since it connects only to the metrics ports.",
+                "remove listener(...) from the scraper, or use client(...)"));
     Optional<MonitoringSpec> measured =
         inputs
             .monitoring()
@@ -151,11 +148,8 @@ final class NetworkPolicyChecks {
     for (ServiceAccount account : accounts) {
       if (!peers.isEmpty()
           && peers.stream()
-              .allMatch(
-                  peer ->
-                      peer.namespace()
-                          .filter(name -> !name.equals(account.namespace()))
-                          .isPresent())) {
+              .allMatch(peer ->
+                  peer.namespace().filter(name -> !name.equals(account.namespace())).isPresent())) {
         problems.warning(
             ProblemCode.NETWORK_PEER_MISSING,
             place,

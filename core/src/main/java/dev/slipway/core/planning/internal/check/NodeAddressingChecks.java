@@ -69,23 +69,20 @@ final class NodeAddressingChecks {
     facts
         .podSecurity()
         .filter(WITHOUT_HOST_PORTS::contains)
-        .ifPresent(
-            level ->
-                problems.error(
-                    ProblemCode.HOST_PORT_FORBIDDEN,
-                    place,
-                    listener.exposure().kind()
-                        + " in namespace "
-                        + inputs.spec().namespaces().kafka(),
-                    "The exposure "
-                        + listener.exposure().kind()
-                        + " needs host ports, which the Pod Security level "
-                        + level
-                        + " of namespace "
-                        + PrintableText.of(inputs.spec().namespaces().kafka())
-                        + " forbids.",
-                    "use sharedNodePort(), which needs no host port, or label the namespace"
-                        + " pod-security.kubernetes.io/enforce=privileged"));
+        .ifPresent(level ->
+            problems.error(
+                ProblemCode.HOST_PORT_FORBIDDEN,
+                place,
+                listener.exposure().kind() + " in namespace " + inputs.spec().namespaces().kafka(),
+                "The exposure "
+                    + listener.exposure().kind()
+                    + " needs host ports, which the Pod Security level "
+                    + level
+                    + " of namespace "
+                    + PrintableText.of(inputs.spec().namespaces().kafka())
+                    + " forbids.",
+                "use sharedNodePort(), which needs no host port, or label the namespace"
+                    + " pod-security.kubernetes.io/enforce=privileged"));
   }
 
   /**
@@ -140,10 +137,9 @@ final class NodeAddressingChecks {
     List<MachineFacts> ready =
         facts.machines().stream()
             .filter(node -> node.state() == MachineFacts.State.READY)
-            .filter(
-                node ->
-                    node.bears(labels)
-                        && NodeSelection.matches(inputs.spec().kafka().placement(), node.labels()))
+            .filter(node ->
+                node.bears(labels)
+                    && NodeSelection.matches(inputs.spec().kafka().placement(), node.labels()))
             .toList();
     List<MachineFacts> fit =
         ready.stream()

@@ -67,10 +67,9 @@ final class OlderKafkaChecks {
       if (row[0].equals("topic")) {
         spec.kafka().topics().stream()
             .filter(topic -> topic.settings().containsKey(row[1]))
-            .forEach(
-                topic ->
-                    require.accept(
-                        "kafka.topics[" + topic.name() + "].settings[" + row[1] + "]", row[2]));
+            .forEach(topic ->
+                require.accept(
+                    "kafka.topics[" + topic.name() + "].settings[" + row[1] + "]", row[2]));
       }
     }
   }

@@ -18,33 +18,28 @@ public final class PodMetadataChecks {
     check("annotations", inputs.spec().annotations(), problems);
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              check(role.program() + ".pod.labels", nodes.pod().labels(), problems);
-              check(role.program() + ".pod.annotations", nodes.pod().annotations(), problems);
-              check(
-                  role.program() + ".pod.claimAnnotations",
-                  nodes.pod().claimAnnotations(),
-                  problems);
-            });
+        .forEach((role, nodes) -> {
+          check(role.program() + ".pod.labels", nodes.pod().labels(), problems);
+          check(role.program() + ".pod.annotations", nodes.pod().annotations(), problems);
+          check(role.program() + ".pod.claimAnnotations", nodes.pod().claimAnnotations(), problems);
+        });
   }
 
   private static void check(String place, Map<String, String> metadata, ProblemList problems) {
     metadata.keySet().stream()
         .filter(key -> key.startsWith(OWN_PREFIX) || key.startsWith(STANDARD_PREFIX))
-        .forEach(
-            key ->
-                problems.error(
-                    ProblemCode.LABEL_OWNED,
-                    place,
-                    key,
-                    "The key "
-                        + PrintableText.of(key)
-                        + " has a prefix that Slipway manages ("
-                        + OWN_PREFIX
-                        + " or "
-                        + STANDARD_PREFIX
-                        + ").",
-                    "use a prefix of your own"));
+        .forEach(key ->
+            problems.error(
+                ProblemCode.LABEL_OWNED,
+                place,
+                key,
+                "The key "
+                    + PrintableText.of(key)
+                    + " has a prefix that Slipway manages ("
+                    + OWN_PREFIX
+                    + " or "
+                    + STANDARD_PREFIX
+                    + ").",
+                "use a prefix of your own"));
   }
 }

@@ -45,15 +45,14 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
   static void run(PlanningContext inputs, ProblemList problems) {
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              PodOptionChecks checks = new PodOptionChecks(role.program(), nodes, problems);
-              checks.checkRequests();
-              checks.checkVariables();
-              checks.checkMounts();
-              checks.checkIds();
-              checks.checkLogs();
-            });
+        .forEach((role, nodes) -> {
+          PodOptionChecks checks = new PodOptionChecks(role.program(), nodes, problems);
+          checks.checkRequests();
+          checks.checkVariables();
+          checks.checkMounts();
+          checks.checkIds();
+          checks.checkLogs();
+        });
   }
 
   private void reject(String option, Object value, String expectation, String fix) {
@@ -64,32 +63,28 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
     ResourcesSpec resources = nodes.resources();
     resources
         .memory()
-        .ifPresent(
-            limit ->
-                resources
-                    .memoryRequest()
-                    .filter(request -> request.bytes() > limit.bytes())
-                    .ifPresent(
-                        request ->
-                            reject(
-                                "resources.memoryRequest",
-                                request,
-                                "at most the limit of " + limit,
-                                "lower the request, or raise memory(...)")));
+        .ifPresent(limit ->
+            resources
+                .memoryRequest()
+                .filter(request -> request.bytes() > limit.bytes())
+                .ifPresent(request ->
+                    reject(
+                        "resources.memoryRequest",
+                        request,
+                        "at most the limit of " + limit,
+                        "lower the request, or raise memory(...)")));
     resources
         .cpuLimit()
-        .ifPresent(
-            limit ->
-                resources
-                    .cpu()
-                    .filter(request -> request.millis() > limit.millis())
-                    .ifPresent(
-                        request ->
-                            reject(
-                                "resources.cpu",
-                                request,
-                                "at most the limit of " + limit,
-                                "lower the request, or raise cpuLimit(...)")));
+        .ifPresent(limit ->
+            resources
+                .cpu()
+                .filter(request -> request.millis() > limit.millis())
+                .ifPresent(request ->
+                    reject(
+                        "resources.cpu",
+                        request,
+                        "at most the limit of " + limit,
+                        "lower the request, or raise cpuLimit(...)")));
   }
 
   private void checkVariables() {
@@ -125,22 +120,19 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
         continue;
       }
       taken.stream()
-          .filter(
-              other ->
-                  (other + "/").startsWith(mount.path() + "/")
-                      || mount.path().startsWith(other + "/"))
+          .filter(other ->
+              (other + "/").startsWith(mount.path() + "/") || mount.path().startsWith(other + "/"))
           .findFirst()
-          .ifPresent(
-              other ->
-                  reject(
-                      "pod.mounts",
-                      mount.path(),
-                      "The mount "
-                          + PrintableText.of(mount.path())
-                          + " overlaps with "
-                          + PrintableText.of(other)
-                          + ", which the pod already uses.",
-                      "use a folder such as /mnt/plugins"));
+          .ifPresent(other ->
+              reject(
+                  "pod.mounts",
+                  mount.path(),
+                  "The mount "
+                      + PrintableText.of(mount.path())
+                      + " overlaps with "
+                      + PrintableText.of(other)
+                      + ", which the pod already uses.",
+                  "use a folder such as /mnt/plugins"));
       taken.add(mount.path());
       boolean isImage = mount.kind() == MountSpec.Kind.IMAGE;
       if (isImage
@@ -179,22 +171,17 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
     nodes
         .pod()
         .logLevels()
-        .forEach(
-            (logger, level) -> {
-              if (!LOGGER.matcher(logger).matches()) {
-                reject(
-                    "pod.logLevels",
-                    logger,
-                    "root, or the name of a package or class",
-                    "correct the name");
-              } else if (!LEVELS.contains(level.toUpperCase(Locale.ROOT))) {
-                reject(
-                    "pod.logLevels[" + logger + "]",
-                    level,
-                    "one of " + LEVELS,
-                    "correct the level");
-              }
-            });
+        .forEach((logger, level) -> {
+          if (!LOGGER.matcher(logger).matches()) {
+            reject(
+                "pod.logLevels",
+                logger,
+                "root, or the name of a package or class",
+                "correct the name");
+          } else if (!LEVELS.contains(level.toUpperCase(Locale.ROOT))) {
+            reject("pod.logLevels[" + logger + "]", level, "one of " + LEVELS, "correct the level");
+          }
+        });
     if (nodes.pod().jsonLogs()
         && nodes instanceof ZooKeeperSpec servers
         && Version.of(servers.version())

@@ -185,19 +185,18 @@ public final class PortChecks {
           .filter(given -> given.needs().hostPort())
           .flatMap(given -> given.shares().stream().limit(1))
           .flatMapToInt(share -> share.port().stream())
-          .forEach(
-              port -> {
-                String place = "listeners[" + listener.name() + "].exposure.port";
-                String other = taken.putIfAbsent(port, place);
-                if (other != null) {
-                  problems.error(
-                      ProblemCode.PORT_COLLISION,
-                      place,
-                      port,
-                      "another host port than that of " + other,
-                      "choose another port, or remove the port number");
-                }
-              });
+          .forEach(port -> {
+            String place = "listeners[" + listener.name() + "].exposure.port";
+            String other = taken.putIfAbsent(port, place);
+            if (other != null) {
+              problems.error(
+                  ProblemCode.PORT_COLLISION,
+                  place,
+                  port,
+                  "another host port than that of " + other,
+                  "choose another port, or remove the port number");
+            }
+          });
     }
   }
 

@@ -26,16 +26,12 @@ final class QuotaChecks {
 
   static void run(SecuritySpec security, List<UserPlan> users, ProblemList problems) {
     Set<List<Object>> seen = new HashSet<>();
-    users.forEach(
-        user ->
-            user.quotas()
-                .keySet()
-                .forEach(
-                    name ->
-                        seen.add(
-                            List.of(
-                                new QuotaEntity(Map.of(QuotaEntity.USER, user.principal())),
-                                name))));
+    users.forEach(user ->
+        user.quotas()
+            .keySet()
+            .forEach(name ->
+                seen.add(
+                    List.of(new QuotaEntity(Map.of(QuotaEntity.USER, user.principal())), name))));
     for (QuotaSpec quota : security.quotas()) {
       QuotaEntity entity = QuotaEntity.of(quota, users);
       String place = "security.quotas[" + entity + "]";
@@ -62,33 +58,32 @@ final class QuotaChecks {
       List<String> known = quota.ip().isPresent() ? List.of(CONNECTIONS) : OF_CLIENTS;
       quota
           .limits()
-          .forEach(
-              (name, value) -> {
-                boolean isWhole = name.endsWith("_byte_rate") || name.equals(CONNECTIONS);
-                if (!known.contains(name)) {
-                  problems.error(
-                      ProblemCode.USER_INVALID,
-                      place + ".limits",
-                      name,
-                      "one of " + known,
-                      "correct the name");
-                } else if (!value.matches(isWhole ? "\\d{1,19}" : "\\d{1,19}(\\.\\d{1,20})?")
-                    || Double.parseDouble(value) == 0) {
-                  problems.error(
-                      ProblemCode.USER_INVALID,
-                      place + ".limits[" + name + "]",
-                      value,
-                      isWhole ? "a positive whole number without a unit" : "a positive number",
-                      "correct the value");
-                } else if (!seen.add(List.of(entity, name))) {
-                  problems.error(
-                      ProblemCode.USER_INVALID,
-                      place + ".limits",
-                      name,
-                      "The quota " + name + " is set twice for the same clients.",
-                      "remove the duplicate");
-                }
-              });
+          .forEach((name, value) -> {
+            boolean isWhole = name.endsWith("_byte_rate") || name.equals(CONNECTIONS);
+            if (!known.contains(name)) {
+              problems.error(
+                  ProblemCode.USER_INVALID,
+                  place + ".limits",
+                  name,
+                  "one of " + known,
+                  "correct the name");
+            } else if (!value.matches(isWhole ? "\\d{1,19}" : "\\d{1,19}(\\.\\d{1,20})?")
+                || Double.parseDouble(value) == 0) {
+              problems.error(
+                  ProblemCode.USER_INVALID,
+                  place + ".limits[" + name + "]",
+                  value,
+                  isWhole ? "a positive whole number without a unit" : "a positive number",
+                  "correct the value");
+            } else if (!seen.add(List.of(entity, name))) {
+              problems.error(
+                  ProblemCode.USER_INVALID,
+                  place + ".limits",
+                  name,
+                  "The quota " + name + " is set twice for the same clients.",
+                  "remove the duplicate");
+            }
+          });
     }
   }
 }

@@ -16,31 +16,29 @@ final class RackChecks {
     KafkaSpec kafka = inputs.spec().kafka();
     if (kafka.rackLabel().isPresent()) {
       Optional.ofNullable(kafka.settings().get(Racks.SETTING))
-          .ifPresent(
-              rack ->
-                  problems.error(
-                      ProblemCode.SETTING_OWNED,
-                      "kafka.settings[" + Racks.SETTING + "]",
-                      rack,
-                      "The setting conflicts with rackLabel(...), which gives each broker the"
-                          + " rack of its Kubernetes node.",
-                      "leave out the setting or rackLabel(...)"));
+          .ifPresent(rack ->
+              problems.error(
+                  ProblemCode.SETTING_OWNED,
+                  "kafka.settings[" + Racks.SETTING + "]",
+                  rack,
+                  "The setting conflicts with rackLabel(...), which gives each broker the"
+                      + " rack of its Kubernetes node.",
+                  "leave out the setting or rackLabel(...)"));
     } else if (inputs.facts() instanceof KubernetesFacts && kafka.brokers() > 1) {
       kafka
           .placement()
           .spread()
           .filter(spread -> spread.topologyKey().endsWith("/zone"))
-          .ifPresent(
-              spread ->
-                  problems.warning(
-                      ProblemCode.ZONES_WITHOUT_RACKS,
-                      "kafka.placement.spread",
-                      spread.topologyKey(),
-                      "The brokers are spread over zones but have no broker.rack, so all replicas"
-                          + " of a partition can be in one zone.",
-                      spread.topologyKey().equals(Racks.ZONE)
-                          ? "use zonesAsRacks()"
-                          : "use rackLabel(\"" + spread.topologyKey() + "\")"));
+          .ifPresent(spread ->
+              problems.warning(
+                  ProblemCode.ZONES_WITHOUT_RACKS,
+                  "kafka.placement.spread",
+                  spread.topologyKey(),
+                  "The brokers are spread over zones but have no broker.rack, so all replicas"
+                      + " of a partition can be in one zone.",
+                  spread.topologyKey().equals(Racks.ZONE)
+                      ? "use zonesAsRacks()"
+                      : "use rackLabel(\"" + spread.topologyKey() + "\")"));
     }
   }
 }

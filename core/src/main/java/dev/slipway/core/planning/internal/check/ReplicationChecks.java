@@ -81,20 +81,17 @@ public final class ReplicationChecks {
     String own = topic.settings().get(MIN_ISR);
     if (own != null) {
       number(Optional.of(own))
-          .ifPresent(
-              inSync ->
-                  checkInSync(
-                      place + ".settings[" + MIN_ISR + "]",
-                      MIN_ISR,
-                      inSync,
-                      replicas.getAsInt(),
-                      "replicas"));
+          .ifPresent(inSync ->
+              checkInSync(
+                  place + ".settings[" + MIN_ISR + "]",
+                  MIN_ISR,
+                  inSync,
+                  replicas.getAsInt(),
+                  "replicas"));
     } else if (topic.replicas().isPresent()) {
       number(config.value(MIN_ISR))
-          .ifPresent(
-              inSync ->
-                  checkInSync(
-                      place + ".replicas", MIN_ISR, inSync, replicas.getAsInt(), "replicas"));
+          .ifPresent(inSync ->
+              checkInSync(place + ".replicas", MIN_ISR, inSync, replicas.getAsInt(), "replicas"));
     }
   }
 
@@ -115,16 +112,15 @@ public final class ReplicationChecks {
     config
         .value(DEFAULT)
         .filter(value -> value.contains("${"))
-        .ifPresent(
-            value ->
-                problems.error(
-                    ProblemCode.SETTING_VALUE,
-                    "kafka.settings[" + DEFAULT + "]",
-                    value,
-                    "a number, since topic "
-                        + PrintableText.of(topic.name())
-                        + " takes its replication factor from this setting",
-                    "set a number, or set replicas(...) for the topic"));
+        .ifPresent(value ->
+            problems.error(
+                ProblemCode.SETTING_VALUE,
+                "kafka.settings[" + DEFAULT + "]",
+                value,
+                "a number, since topic "
+                    + PrintableText.of(topic.name())
+                    + " takes its replication factor from this setting",
+                "set a number, or set replicas(...) for the topic"));
   }
 
   private void checkInSync(

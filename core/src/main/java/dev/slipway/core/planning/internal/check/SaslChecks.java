@@ -67,15 +67,14 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
     Stream.concat(sasl.interBrokerUser().stream(), sasl.users().stream())
         .distinct()
         .filter(user -> !names.add(user.name()))
-        .forEach(
-            user ->
-                reject(
-                    "users",
-                    user.name(),
-                    "The user "
-                        + PrintableText.of(user.name())
-                        + " is listed twice, with different passwords.",
-                    "remove the entry with the wrong password"));
+        .forEach(user ->
+            reject(
+                "users",
+                user.name(),
+                "The user "
+                    + PrintableText.of(user.name())
+                    + " is listed twice, with different passwords.",
+                "remove the entry with the wrong password"));
   }
 
   private void checkPasswords(SaslSpec sasl) {
@@ -104,36 +103,34 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
           "leave out sasl(...) or secured(...)");
     }
     sasl.passwords()
-        .forEach(
-            (user, password) -> {
-              if (user.equals(MutualTls.ADMIN)) {
-                reject(
-                    "passwords",
-                    user,
-                    "The user name " + user + " is reserved for Slipway.",
-                    "rename the user");
-              }
-              if (password.isEmpty() || password.chars().anyMatch(Character::isISOControl)) {
-                reject(
-                    "passwords[" + user + "]",
-                    Secrets.MASK,
-                    "at least one character, and no line breaks or other control characters",
-                    "choose another password");
-              }
-            });
+        .forEach((user, password) -> {
+          if (user.equals(MutualTls.ADMIN)) {
+            reject(
+                "passwords",
+                user,
+                "The user name " + user + " is reserved for Slipway.",
+                "rename the user");
+          }
+          if (password.isEmpty() || password.chars().anyMatch(Character::isISOControl)) {
+            reject(
+                "passwords[" + user + "]",
+                Secrets.MASK,
+                "at least one character, and no line breaks or other control characters",
+                "choose another password");
+          }
+        });
   }
 
   private void checkClients(SaslSpec sasl) {
     List<String> known = new ListenerProtocols(inputs).names();
     sasl.listeners().stream()
         .filter(name -> !known.contains(name))
-        .forEach(
-            name ->
-                reject(
-                    "listeners",
-                    name,
-                    "one of " + known,
-                    "correct the name; for the nodes, use interBrokerUser(...) and controllerUser(...)"));
+        .forEach(name ->
+            reject(
+                "listeners",
+                name,
+                "one of " + known,
+                "correct the name; for the nodes, use interBrokerUser(...) and controllerUser(...)"));
     if (!sasl.listeners().isEmpty() && sasl.users().isEmpty() && sasl.passwords().isEmpty()) {
       reject(
           "users",
@@ -173,17 +170,16 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
           .flatMap(sasl -> sasl.users().stream())
           .map(SaslUser::name)
           .filter(user -> !SaslUsers.isUnlimited(user, before.spec().kafka().settings()))
-          .forEach(
-              user ->
-                  problems.error(
-                      ProblemCode.SASL_CHANGED,
-                      PLACE + ".users",
-                      user,
-                      "ACLs limit the user "
-                          + PrintableText.of(user)
-                          + ", but users of sasl(...) may do everything"
-                          + " during the migration to TLS.",
-                      "specify the user in secured(...) instead"));
+          .forEach(user ->
+              problems.error(
+                  ProblemCode.SASL_CHANGED,
+                  PLACE + ".users",
+                  user,
+                  "ACLs limit the user "
+                      + PrintableText.of(user)
+                      + ", but users of sasl(...) may do everything"
+                      + " during the migration to TLS.",
+                  "specify the user in secured(...) instead"));
     }
   }
 

@@ -66,22 +66,18 @@ final class SecretNameChecks {
         .deployed()
         .filter(any -> !references.isEmpty())
         .map(deployed -> PlanningContext.of(deployed, inputs.facts()))
-        .ifPresent(
-            deployed -> {
-              Set<String> existing = own(deployed, brokers).keySet();
-              references(deployed).stream()
-                  .filter(reference -> existing.contains(reference.secret))
-                  .forEach(references::remove);
-            });
+        .ifPresent(deployed -> {
+          Set<String> existing = own(deployed, brokers).keySet();
+          references(deployed).stream()
+              .filter(reference -> existing.contains(reference.secret))
+              .forEach(references::remove);
+        });
     CredentialNames names = new CredentialNames(inputs.spec().name());
     Set<Reference> circular =
         inputs.security().stream()
             .flatMap(security -> security.users().stream())
-            .flatMap(
-                user ->
-                    password(user)
-                        .filter(of -> of.secret.equals(names.ofUser(user.name())))
-                        .stream())
+            .flatMap(user ->
+                password(user).filter(of -> of.secret.equals(names.ofUser(user.name()))).stream())
             .collect(Collectors.toSet());
     for (Reference reference : references) {
       Own taken = Objects.requireNonNull(own.get(reference.secret));
@@ -100,18 +96,17 @@ final class SecretNameChecks {
     Map<String, Own> own = new HashMap<>();
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              Set<String> settings =
-                  role == NodeRole.BROKER && !brokers.isEmpty()
-                      ? brokers.get(0).config().values().keySet()
-                      : nodes.settings().keySet();
-              if (isBesideBrokers(inputs, role) && settings.stream().anyMatch(Secrets::isSecret)) {
-                own.put(
-                    inputs.names().workload(role),
-                    new Own("the configuration of the nodes", ".+\\.(properties|cfg|sh)"));
-              }
-            });
+        .forEach((role, nodes) -> {
+          Set<String> settings =
+              role == NodeRole.BROKER && !brokers.isEmpty()
+                  ? brokers.get(0).config().values().keySet()
+                  : nodes.settings().keySet();
+          if (isBesideBrokers(inputs, role) && settings.stream().anyMatch(Secrets::isSecret)) {
+            own.put(
+                inputs.names().workload(role),
+                new Own("the configuration of the nodes", ".+\\.(properties|cfg|sh)"));
+          }
+        });
     inputs.security().ifPresent(security -> addCredentials(inputs, security, own));
     return own;
   }
@@ -124,13 +119,12 @@ final class SecretNameChecks {
         new Own("the keys of the cluster's CAs", Credentials.CA_PREFIX + ".+\\.pem"));
     inputs.nodes().keySet().stream()
         .filter(role -> isBesideBrokers(inputs, role))
-        .forEach(
-            role ->
-                own.put(
-                    names.ofNodes(role),
-                    new Own(
-                        "the certificates of the nodes",
-                        "(nodes|trusted)\\.crt|slipway-node\\.pem|jwks\\.json|(listener|metrics)_.+")));
+        .forEach(role ->
+            own.put(
+                names.ofNodes(role),
+                new Own(
+                    "the certificates of the nodes",
+                    "(nodes|trusted)\\.crt|slipway-node\\.pem|jwks\\.json|(listener|metrics)_.+")));
     Own ofUser =
         new Own(
             "the credentials of a user",
@@ -145,20 +139,17 @@ final class SecretNameChecks {
             Stream.of("anonymous").filter(any -> security.allowAnonymous()),
             inputs.spec().clients().stream()
                 .filter(any -> new ListenerProtocols(inputs).acceptTokens())
-                .filter(
-                    account ->
-                        security.users().stream()
-                            .noneMatch(user -> user.serviceAccount().equals(Optional.of(account))))
+                .filter(account ->
+                    security.users().stream()
+                        .noneMatch(user -> user.serviceAccount().equals(Optional.of(account))))
                 .map(account -> account.name() + "." + account.namespace()),
             security.users().stream().map(UserSpec::name))
         .flatMap(users -> users)
         .forEach(user -> own.put(names.ofUser(user), ofUser));
     security.listeners().stream()
         .flatMap(listener -> names.ofCertManager(listener).stream())
-        .forEach(
-            name ->
-                own.put(
-                    name, new Own("a certificate from cert-manager", "(ca|tls)\\.crt|tls\\.key")));
+        .forEach(name ->
+            own.put(name, new Own("a certificate from cert-manager", "(ca|tls)\\.crt|tls\\.key")));
   }
 
   private static Set<Reference> references(PlanningContext inputs) {
@@ -186,22 +177,18 @@ final class SecretNameChecks {
         .ifPresent(jmx -> all.add(new Reference("kafka.jmx.login", jmx.login(), "username")));
     inputs
         .sasl()
-        .ifPresent(
-            sasl ->
-                new SaslUsers(sasl)
-                    .all()
-                    .forEach(
-                        user ->
-                            all.add(
-                                new Reference("kafka.sasl.source", sasl.source(), user.key()))));
+        .ifPresent(sasl ->
+            new SaslUsers(sasl)
+                .all()
+                .forEach(user ->
+                    all.add(new Reference("kafka.sasl.source", sasl.source(), user.key()))));
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              if (isBesideBrokers(inputs, role)) {
-                addPods(role, nodes.pod(), all);
-              }
-            });
+        .forEach((role, nodes) -> {
+          if (isBesideBrokers(inputs, role)) {
+            addPods(role, nodes.pod(), all);
+          }
+        });
     return all;
   }
 
@@ -217,23 +204,21 @@ final class SecretNameChecks {
             name -> all.add(new Reference(place + "imagePullSecrets", name, ".dockerconfigjson")));
     pod.variables().stream()
         .filter(variable -> variable.kind() == VariableSpec.Kind.SECRET)
-        .forEach(
-            variable ->
-                all.add(
-                    new Reference(
-                        place + "variables[" + variable.name() + "].source",
-                        variable.source(),
-                        variable.key())));
+        .forEach(variable ->
+            all.add(
+                new Reference(
+                    place + "variables[" + variable.name() + "].source",
+                    variable.source(),
+                    variable.key())));
   }
 
   private static Optional<Reference> password(UserSpec user) {
     return user.passwordSecret()
-        .map(
-            name ->
-                new Reference(
-                    "security.users[" + user.name() + "].passwordSecret",
-                    name,
-                    user.passwordKey().orElse("password")));
+        .map(name ->
+            new Reference(
+                "security.users[" + user.name() + "].passwordSecret",
+                name,
+                user.passwordKey().orElse("password")));
   }
 
   private static boolean isBesideBrokers(PlanningContext inputs, NodeRole role) {

@@ -83,13 +83,12 @@ public final class SecurityChecks {
         inputs.security().map(SecuritySpec::listeners).orElse(List.of())) {
       listener
           .plaintext()
-          .ifPresent(
-              reason ->
-                  notes.add(
-                      "listener "
-                          + listener.name()
-                          + " is not encrypted: "
-                          + PrintableText.of(reason)));
+          .ifPresent(reason ->
+              notes.add(
+                  "listener "
+                      + listener.name()
+                      + " is not encrypted: "
+                      + PrintableText.of(reason)));
       if (inputs.facts() instanceof LoopbackFacts
           && ListenerProtocols.certificateSources(listener) > 0) {
         notes.add(
@@ -139,31 +138,26 @@ public final class SecurityChecks {
     inputs
         .zookeeper()
         .flatMap(ZooKeeperSpec::exposure)
-        .ifPresent(
-            exposure ->
-                problems.error(
-                    ProblemCode.SECURITY_WITHOUT_KRAFT,
-                    "zookeeper.exposure",
-                    exposure.kind(),
-                    "The ZooKeeper of a secured cluster can't be exposed, since only the"
-                        + " cluster's nodes may connect to it.",
-                    "remove the exposure of ZooKeeper"));
+        .ifPresent(exposure ->
+            problems.error(
+                ProblemCode.SECURITY_WITHOUT_KRAFT,
+                "zookeeper.exposure",
+                exposure.kind(),
+                "The ZooKeeper of a secured cluster can't be exposed, since only the"
+                    + " cluster's nodes may connect to it.",
+                "remove the exposure of ZooKeeper"));
     inputs
         .zookeeper()
         .map(ZooKeeperSpec::version)
-        .filter(
-            text ->
-                Version.of(text)
-                    .filter(version -> version.compareTo(FIRST_ZOOKEEPER) < 0)
-                    .isPresent())
-        .ifPresent(
-            version ->
-                problems.error(
-                    ProblemCode.SECURITY_WITHOUT_KRAFT,
-                    "zookeeper.version",
-                    version,
-                    "3.9 or later, since earlier servers need reverse DNS names of each other for TLS",
-                    "upgrade ZooKeeper first"));
+        .filter(text ->
+            Version.of(text).filter(version -> version.compareTo(FIRST_ZOOKEEPER) < 0).isPresent())
+        .ifPresent(version ->
+            problems.error(
+                ProblemCode.SECURITY_WITHOUT_KRAFT,
+                "zookeeper.version",
+                version,
+                "3.9 or later, since earlier servers need reverse DNS names of each other for TLS",
+                "upgrade ZooKeeper first"));
   }
 
   private void checkListeners() {
@@ -201,13 +195,12 @@ public final class SecurityChecks {
       if (inputs.facts() instanceof KubernetesFacts && security.migrationStage() == 0) {
         security
             .signingKeys()
-            .ifPresent(
-                url ->
-                    reject(
-                        "security.signingKeys",
-                        url,
-                        "Signing keys are set, but no listener accepts ServiceAccount tokens.",
-                        "add a user with serviceAccount(...), or remove the option"));
+            .ifPresent(url ->
+                reject(
+                    "security.signingKeys",
+                    url,
+                    "Signing keys are set, but no listener accepts ServiceAccount tokens.",
+                    "add a user with serviceAccount(...), or remove the option"));
       }
       return;
     }
@@ -245,39 +238,33 @@ public final class SecurityChecks {
     ListenerSecurity next = protocols.of(client.name());
     inputs
         .deployed()
-        .filter(
-            deployed ->
-                deployed
-                        .security()
-                        .filter(
-                            before ->
-                                ListenerProtocols.specified(before.listener(client.name()))
-                                        .isEmpty()
-                                    && (before.allowAnonymous() == security.allowAnonymous()
-                                        || (before.allowAnonymous()
-                                            && !next.accepts(Authentication.MUTUAL_TLS)))
-                                    && before.listener(client.name()).plaintext().isPresent()
-                                        == client.plaintext().isPresent())
-                        .isPresent()
-                    && security.migrationStage() == 0)
-        .map(
-            deployed ->
-                new ListenerProtocols(PlanningContext.of(deployed, inputs.facts()))
-                    .of(client.name()))
+        .filter(deployed ->
+            deployed
+                    .security()
+                    .filter(before ->
+                        ListenerProtocols.specified(before.listener(client.name())).isEmpty()
+                            && (before.allowAnonymous() == security.allowAnonymous()
+                                || (before.allowAnonymous()
+                                    && !next.accepts(Authentication.MUTUAL_TLS)))
+                            && before.listener(client.name()).plaintext().isPresent()
+                                == client.plaintext().isPresent())
+                    .isPresent()
+                && security.migrationStage() == 0)
+        .map(deployed ->
+            new ListenerProtocols(PlanningContext.of(deployed, inputs.facts())).of(client.name()))
         .filter(before -> !before.equals(next))
-        .ifPresent(
-            before ->
-                reject(
-                    "security.listeners[client].authentication",
-                    describe(next) + " by default",
-                    "The default of listener 'client' would change from "
-                        + describe(before)
-                        + " to "
-                        + describe(next)
-                        + ", which can lock out running clients.",
-                    "set the authentication with listener(\"client\", authentication) in"
-                        + " secured(...); for SASL_PLAINTEXT,"
-                        + " also add plaintext(...) to the listener"));
+        .ifPresent(before ->
+            reject(
+                "security.listeners[client].authentication",
+                describe(next) + " by default",
+                "The default of listener 'client' would change from "
+                    + describe(before)
+                    + " to "
+                    + describe(next)
+                    + ", which can lock out running clients.",
+                "set the authentication with listener(\"client\", authentication) in"
+                    + " secured(...); for SASL_PLAINTEXT,"
+                    + " also add plaintext(...) to the listener"));
   }
 
   private static String describe(ListenerSecurity security) {
@@ -310,26 +297,24 @@ public final class SecurityChecks {
             && listener
                 .allotment()
                 .map(Allotment::needs)
-                .filter(
-                    needs ->
-                        needs.hasServices(ExposureNeeds.ServiceType.LOAD_BALANCER)
-                            && needs.hostSource().isEmpty())
+                .filter(needs ->
+                    needs.hasServices(ExposureNeeds.ServiceType.LOAD_BALANCER)
+                        && needs.hostSource().isEmpty())
                 .isPresent();
     specified
         .issuer()
         .or(specified::clusterIssuer)
         .filter(issuer -> hasAssignedAddresses)
-        .ifPresent(
-            issuer ->
-                problems.warning(
-                    ProblemCode.CERTIFICATE_FOR_ADDRESSES,
-                    "listeners[" + listener.name() + "].exposure",
-                    "the addresses of load balancers in a request to " + issuer,
-                    "The certificate is requested from "
-                        + PrintableText.of(issuer)
-                        + " for the addresses of load balancers, but a public issuer signs only DNS"
-                        + " names that you own.",
-                    "set hostTemplate(...) of the load balancers, unless the issuer signs any address"));
+        .ifPresent(issuer ->
+            problems.warning(
+                ProblemCode.CERTIFICATE_FOR_ADDRESSES,
+                "listeners[" + listener.name() + "].exposure",
+                "the addresses of load balancers in a request to " + issuer,
+                "The certificate is requested from "
+                    + PrintableText.of(issuer)
+                    + " for the addresses of load balancers, but a public issuer signs only DNS"
+                    + " names that you own.",
+                "set hostTemplate(...) of the load balancers, unless the issuer signs any address"));
   }
 
   private void reject(String place, Object value, String expectation, String fix) {

@@ -70,11 +70,10 @@ public final class SecuritySettingChecks {
     checks.checkAutoJoin();
     inputs
         .zookeeper()
-        .ifPresent(
-            zookeeper -> {
-              checks.checkEncryptionToServers();
-              checks.checkServers(zookeeper.settings());
-            });
+        .ifPresent(zookeeper -> {
+          checks.checkEncryptionToServers();
+          checks.checkServers(zookeeper.settings());
+        });
   }
 
   private void checkAuthorizer() {
@@ -117,32 +116,24 @@ public final class SecuritySettingChecks {
   private void checkConnections() {
     // One from every other broker, and one from the controller, which may be any broker.
     int min = inputs.brokers() + CONNECTIONS_OF_CLIENTS;
-    kafka.forEach(
-        (key, value) -> {
-          String ofAny =
-              key.startsWith("listener.name.") ? key.replaceAll("^.*[.]max", "max") : key;
-          boolean together =
-              ofAny.equals("max.connections") || inputs.facts() instanceof LoopbackFacts;
-          OptionalLong max = number(value);
-          if (MAX_CONNECTIONS.contains(ofAny)
-              && together
-              && max.isPresent()
-              && max.getAsLong() < min) {
-            rejectBrokerSetting(
-                key,
-                value,
-                ">= "
-                    + min
-                    + ", since each other broker, the controller, a client and Slipway need a"
-                    + " connection",
-                "use at least " + min + ", or remove the setting");
-          }
-          if (ofAny.equals("max.connection.creation.rate")
-              && max.isPresent()
-              && max.getAsLong() == 0) {
-            rejectBrokerSetting(key, value, ">= 1, or no client can connect", "remove the setting");
-          }
-        });
+    kafka.forEach((key, value) -> {
+      String ofAny = key.startsWith("listener.name.") ? key.replaceAll("^.*[.]max", "max") : key;
+      boolean together = ofAny.equals("max.connections") || inputs.facts() instanceof LoopbackFacts;
+      OptionalLong max = number(value);
+      if (MAX_CONNECTIONS.contains(ofAny) && together && max.isPresent() && max.getAsLong() < min) {
+        rejectBrokerSetting(
+            key,
+            value,
+            ">= "
+                + min
+                + ", since each other broker, the controller, a client and Slipway need a"
+                + " connection",
+            "use at least " + min + ", or remove the setting");
+      }
+      if (ofAny.equals("max.connection.creation.rate") && max.isPresent() && max.getAsLong() == 0) {
+        rejectBrokerSetting(key, value, ">= 1, or no client can connect", "remove the setting");
+      }
+    });
   }
 
   private void checkAutoJoin() {
@@ -184,18 +175,16 @@ public final class SecuritySettingChecks {
   private void checkServers(Map<String, String> settings) {
     Optional.ofNullable(settings.get(FOUR_LETTER_WORDS))
         .filter(words -> !words.contains("${"))
-        .filter(
-            words ->
-                Arrays.stream(words.split(",", -1))
-                    .map(String::strip)
-                    .noneMatch(word -> word.equals("srvr") || word.equals("*")))
-        .ifPresent(
-            words ->
-                rejectServerSetting(
-                    FOUR_LETTER_WORDS,
-                    words,
-                    "a list with srvr, which readiness checks use",
-                    "add srvr, or remove the setting"));
+        .filter(words ->
+            Arrays.stream(words.split(",", -1))
+                .map(String::strip)
+                .noneMatch(word -> word.equals("srvr") || word.equals("*")))
+        .ifPresent(words ->
+            rejectServerSetting(
+                FOUR_LETTER_WORDS,
+                words,
+                "a list with srvr, which readiness checks use",
+                "add srvr, or remove the setting"));
     checkTopology(settings);
     if (!(inputs.facts() instanceof LoopbackFacts)) {
       // Pods have IP addresses of their own, and can get credentials from their environment.
@@ -267,9 +256,8 @@ public final class SecuritySettingChecks {
     // A start needs no listener for external clients.
     boolean isExternal =
         inputs.spec().listeners().stream()
-            .anyMatch(
-                listener ->
-                    key.replace('_', '-').startsWith("listener.name." + listener.name() + "."));
+            .anyMatch(listener ->
+                key.replace('_', '-').startsWith("listener.name." + listener.name() + "."));
     problems.add(
         isExternal ? inputs.productionSeverity() : Severity.ERROR,
         ProblemCode.SETTING_LOCKS_OUT,

@@ -46,21 +46,19 @@ public final class SettingChecks {
     SettingChecks checks = new SettingChecks(inputs, quorum, problems);
     inputs
         .zookeeper()
-        .ifPresent(
-            zookeeper ->
-                checks.check(
-                    "zookeeper.settings",
-                    zookeeper.settings(),
-                    key ->
-                        ReservedSettings.insteadForServer(key)
-                            .or(
-                                () ->
-                                    inputs
-                                        .security()
-                                        .flatMap(security -> ZooKeeperTlsSettings.instead(key))),
-                    SettingsCatalog.zooKeeper(),
-                    Optional.empty(),
-                    "ZooKeeper " + zookeeper.version()));
+        .ifPresent(zookeeper ->
+            checks.check(
+                "zookeeper.settings",
+                zookeeper.settings(),
+                key ->
+                    ReservedSettings.insteadForServer(key)
+                        .or(() ->
+                            inputs
+                                .security()
+                                .flatMap(security -> ZooKeeperTlsSettings.instead(key))),
+                SettingsCatalog.zooKeeper(),
+                Optional.empty(),
+                "ZooKeeper " + zookeeper.version()));
     String version = inputs.spec().kafka().version();
     String kafka = "Kafka " + version;
     Function<String, Optional<String>> insteadForKafka =
@@ -81,15 +79,14 @@ public final class SettingChecks {
                 .orElse(List.of()));
     inputs
         .kraft()
-        .ifPresent(
-            kraft ->
-                checks.check(
-                    "kraft.settings",
-                    kraft.settings(),
-                    insteadForKafka,
-                    inputs.ofBrokers(),
-                    Optional.of(ofControllers),
-                    kafka));
+        .ifPresent(kraft ->
+            checks.check(
+                "kraft.settings",
+                kraft.settings(),
+                insteadForKafka,
+                inputs.ofBrokers(),
+                Optional.of(ofControllers),
+                kafka));
     checks.check(
         "kafka.settings",
         inputs.spec().kafka().settings(),
@@ -117,79 +114,74 @@ public final class SettingChecks {
       Optional<ConfigProviders> providers,
       String server) {
     new TreeMap<>(settings)
-        .forEach(
-            (key, value) -> {
-              String there = place + "[" + key + "]";
-              Optional<String> owned = instead.apply(key);
-              if (owned.isPresent()) {
-                problems.add(
-                    ReservedSettings.isReservedForProduction(key)
-                        ? inputs.productionSeverity()
-                        : Severity.ERROR,
-                    ProblemCode.SETTING_OWNED,
-                    there,
-                    value,
-                    "Slipway manages this setting, so a specification can't set it.",
-                    owned.get());
-              } else if (!quorum.supportsSetting(key)) {
-                problems.add(
-                    ReservedSettings.choosesKraft(key)
-                        ? Severity.ERROR
-                        : inputs.productionSeverity(),
-                    ProblemCode.SETTING_READ_ONLY,
-                    there,
-                    value,
-                    ReservedSettings.isOfKraft(key)
-                        ? "The setting applies only to KRaft, but the cluster uses ZooKeeper."
-                        : "The setting applies only to ZooKeeper mode, but the cluster uses KRaft.",
-                    "remove the setting");
-              } else if (!catalog.knows(key)) {
-                warnOfUnknown(there, value, key, instead, catalog, server);
-              } else if (providers.orElse(ConfigProviders.NONE).leavesPlaceholder(value)
-                  && hasType(key, value, catalog)) {
-                problems.error(
-                    ProblemCode.SETTING_VALUE,
-                    there,
-                    value,
-                    "a value without an unfilled placeholder",
-                    "fill in the placeholder, such as with envsubst"
-                        + (providers.isEmpty()
-                            ? ""
-                            : "; Kafka resolves only ${provider:key} of a provider in config.providers"));
-              } else {
-                catalog
-                    .rejectionOf(key, value)
-                    .ifPresent(
-                        expectation ->
-                            problems.add(
-                                severityOfValues(catalog),
-                                ProblemCode.SETTING_VALUE,
-                                there,
-                                value,
-                                expectation,
-                                "set a valid value" + unit(key)));
-              }
-            });
+        .forEach((key, value) -> {
+          String there = place + "[" + key + "]";
+          Optional<String> owned = instead.apply(key);
+          if (owned.isPresent()) {
+            problems.add(
+                ReservedSettings.isReservedForProduction(key)
+                    ? inputs.productionSeverity()
+                    : Severity.ERROR,
+                ProblemCode.SETTING_OWNED,
+                there,
+                value,
+                "Slipway manages this setting, so a specification can't set it.",
+                owned.get());
+          } else if (!quorum.supportsSetting(key)) {
+            problems.add(
+                ReservedSettings.choosesKraft(key) ? Severity.ERROR : inputs.productionSeverity(),
+                ProblemCode.SETTING_READ_ONLY,
+                there,
+                value,
+                ReservedSettings.isOfKraft(key)
+                    ? "The setting applies only to KRaft, but the cluster uses ZooKeeper."
+                    : "The setting applies only to ZooKeeper mode, but the cluster uses KRaft.",
+                "remove the setting");
+          } else if (!catalog.knows(key)) {
+            warnOfUnknown(there, value, key, instead, catalog, server);
+          } else if (providers.orElse(ConfigProviders.NONE).leavesPlaceholder(value)
+              && hasType(key, value, catalog)) {
+            problems.error(
+                ProblemCode.SETTING_VALUE,
+                there,
+                value,
+                "a value without an unfilled placeholder",
+                "fill in the placeholder, such as with envsubst"
+                    + (providers.isEmpty()
+                        ? ""
+                        : "; Kafka resolves only ${provider:key} of a provider in config.providers"));
+          } else {
+            catalog
+                .rejectionOf(key, value)
+                .ifPresent(expectation ->
+                    problems.add(
+                        severityOfValues(catalog),
+                        ProblemCode.SETTING_VALUE,
+                        there,
+                        value,
+                        expectation,
+                        "set a valid value" + unit(key)));
+          }
+        });
   }
 
   /** Checks the brokers' settings in the files of controllers, which may have other providers. */
   private void checkInherited(
       KraftSpec kraft, ConfigProviders ofBrokers, ConfigProviders ofControllers) {
     new TreeMap<>(inputs.spec().kafka().settings())
-        .forEach(
-            (key, value) -> {
-              if (!kraft.settings().containsKey(key)
-                  && ofControllers.leavesPlaceholder(value)
-                  && !ofBrokers.leavesPlaceholder(value)
-                  && isUnparsable(key, value, inputs.ofBrokers())) {
-                problems.error(
-                    ProblemCode.SETTING_VALUE,
-                    "kafka.settings[" + key + "]",
-                    value,
-                    "a value that the controllers can resolve too, since they inherit it",
-                    "add the provider to config.providers of the controllers, or give them a value of their own");
-              }
-            });
+        .forEach((key, value) -> {
+          if (!kraft.settings().containsKey(key)
+              && ofControllers.leavesPlaceholder(value)
+              && !ofBrokers.leavesPlaceholder(value)
+              && isUnparsable(key, value, inputs.ofBrokers())) {
+            problems.error(
+                ProblemCode.SETTING_VALUE,
+                "kafka.settings[" + key + "]",
+                value,
+                "a value that the controllers can resolve too, since they inherit it",
+                "add the provider to config.providers of the controllers, or give them a value of their own");
+          }
+        });
   }
 
   /** Checks whether these checks pass a value whose placeholders no provider resolves. */
@@ -209,12 +201,11 @@ public final class SettingChecks {
     return isUnparsable(key, value, catalog)
         || catalog
             .find(key)
-            .filter(
-                setting ->
-                    // Rules can refer to a named group of their regular expression.
-                    (setting.type() == SettingType.LIST && !key.endsWith(".rules"))
-                        || key.endsWith(".class")
-                        || key.endsWith(".class.name"))
+            .filter(setting ->
+                // Rules can refer to a named group of their regular expression.
+                (setting.type() == SettingType.LIST && !key.endsWith(".rules"))
+                    || key.endsWith(".class")
+                    || key.endsWith(".class.name"))
             .isPresent();
   }
 
@@ -281,12 +272,11 @@ public final class SettingChecks {
           PrintableText.of(server) + " has this setting for topics, but not for servers.",
           "move it into the settings of a topic"
               + nearest
-                  .map(
-                      name ->
-                          ", or use "
-                              + name
-                              + (unit(name).equals(unit(key)) ? "" : unit(name))
-                              + " for all topics")
+                  .map(name ->
+                      ", or use "
+                          + name
+                          + (unit(name).equals(unit(key)) ? "" : unit(name))
+                          + " for all topics")
                   .orElse(""));
       return;
     }

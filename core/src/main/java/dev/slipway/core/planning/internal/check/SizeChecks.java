@@ -21,12 +21,11 @@ public final class SizeChecks {
   static void run(PlanningContext inputs, ProblemList problems) {
     inputs
         .nodes()
-        .forEach(
-            (role, nodes) -> {
-              checkCount(role, nodes, problems);
-              checkSpread(role.program(), nodes.placement(), nodes.count(), problems);
-              checkMemory(role.program(), nodes.resources(), problems);
-            });
+        .forEach((role, nodes) -> {
+          checkCount(role, nodes, problems);
+          checkSpread(role.program(), nodes.placement(), nodes.count(), problems);
+          checkMemory(role.program(), nodes.resources(), problems);
+        });
   }
 
   private static void checkCount(NodeRole role, NodeSpec nodes, ProblemList problems) {
@@ -42,22 +41,21 @@ public final class SizeChecks {
     placement
         .spread()
         .filter(spread -> spread.minDomains() > nodes)
-        .ifPresent(
-            spread ->
-                problems.error(
-                    ProblemCode.SPREAD_ABOVE_NODES,
-                    place + ".placement.spread",
-                    spread.minDomains() + " domains of " + spread.topologyKey(),
-                    Quantities.count(nodes, "pod")
-                        + " can't be spread over "
-                        + spread.minDomains()
-                        + " domains of "
-                        + PrintableText.of(spread.topologyKey())
-                        + ".",
-                    "spread over at most "
-                        + Quantities.count(nodes, "domain")
-                        + ", or add "
-                        + (place.equals("kafka") ? "brokers" : "members to the quorum")));
+        .ifPresent(spread ->
+            problems.error(
+                ProblemCode.SPREAD_ABOVE_NODES,
+                place + ".placement.spread",
+                spread.minDomains() + " domains of " + spread.topologyKey(),
+                Quantities.count(nodes, "pod")
+                    + " can't be spread over "
+                    + spread.minDomains()
+                    + " domains of "
+                    + PrintableText.of(spread.topologyKey())
+                    + ".",
+                "spread over at most "
+                    + Quantities.count(nodes, "domain")
+                    + ", or add "
+                    + (place.equals("kafka") ? "brokers" : "members to the quorum")));
   }
 
   private static void checkMemory(String place, ResourcesSpec resources, ProblemList problems) {

@@ -44,12 +44,11 @@ final class TextChecks {
         .filter(text -> !isDerived(text, inputs.spec().name()))
         // SASL with passwords in the specification has no Secret.
         .filter(text -> !(text.place().equals("kafka.sasl.source") && text.value().isEmpty()))
-        .forEach(
-            text -> {
-              if (check(text, problems)) {
-                valid.add(text);
-              }
-            });
+        .forEach(text -> {
+          if (check(text, problems)) {
+            valid.add(text);
+          }
+        });
     MisreadValues.problems(inputs.spec(), valid, inputs.former()).forEach(problems::add);
     if (inputs.facts() instanceof KubernetesFacts facts) {
       facts.metricRules().map(MisreadValues::ofConfigMap).orElse(List.of()).forEach(problems::add);

@@ -67,14 +67,13 @@ public final class VersionChecks {
     return bundled(inputs).stream()
         .filter(version -> version.isServed() && !version.there.equals(version.specified))
         .filter(version -> !version.isDefaultZooKeeper())
-        .map(
-            version ->
-                version.place
-                    + ": "
-                    + version.there
-                    + " runs in place of "
-                    + version.specified
-                    + ", an older patch release")
+        .map(version ->
+            version.place
+                + ": "
+                + version.there
+                + " runs in place of "
+                + version.specified
+                + ", an older patch release")
         .toList();
   }
 
@@ -91,10 +90,9 @@ public final class VersionChecks {
       inputs
           .zookeeper()
           .map(ZooKeeperSpec::version)
-          .ifPresent(
-              version ->
-                  versions.add(
-                      new BundledVersion("zookeeper.version", version, facts.zookeeperVersion())));
+          .ifPresent(version ->
+              versions.add(
+                  new BundledVersion("zookeeper.version", version, facts.zookeeperVersion())));
     }
     return versions;
   }
@@ -120,21 +118,20 @@ public final class VersionChecks {
 
   private static void checkKraft(String text, Version oldest, ProblemList problems) {
     Version.of(text)
-        .ifPresent(
-            version -> {
-              if (version.compareTo(KRAFT_FOR_ALL) < 0) {
-                problems.error(
-                    ProblemCode.VERSION_WITHOUT_KRAFT,
-                    "kafka.version",
-                    text,
-                    "3.3 or later, since earlier versions of KRaft are not ready for production"
-                        + " (KIP-833)",
-                    "use version(\"" + KafkaSpec.DEFAULT_VERSION + "\"), or zookeeper(...)");
-              } else if (version.compareTo(oldest) < 0) {
-                warnOfUntested(
-                    "kafka.version", text, "3.8 or later", KafkaSpec.DEFAULT_VERSION, problems);
-              }
-            });
+        .ifPresent(version -> {
+          if (version.compareTo(KRAFT_FOR_ALL) < 0) {
+            problems.error(
+                ProblemCode.VERSION_WITHOUT_KRAFT,
+                "kafka.version",
+                text,
+                "3.3 or later, since earlier versions of KRaft are not ready for production"
+                    + " (KIP-833)",
+                "use version(\"" + KafkaSpec.DEFAULT_VERSION + "\"), or zookeeper(...)");
+          } else if (version.compareTo(oldest) < 0) {
+            warnOfUntested(
+                "kafka.version", text, "3.8 or later", KafkaSpec.DEFAULT_VERSION, problems);
+          }
+        });
   }
 
   private static void checkBuffers(KafkaSpec kafka, ProblemList problems) {
@@ -156,14 +153,9 @@ public final class VersionChecks {
   private static void checkZooKeeper(String text, ProblemList problems) {
     Version.of(text)
         .filter(version -> isUnproven(version, OLDEST_PROVEN_ZOOKEEPER))
-        .ifPresent(
-            version ->
-                warnOfUntested(
-                    "zookeeper.version",
-                    text,
-                    "3.8 or 3.9",
-                    ZooKeeperSpec.DEFAULT_VERSION,
-                    problems));
+        .ifPresent(version ->
+            warnOfUntested(
+                "zookeeper.version", text, "3.8 or 3.9", ZooKeeperSpec.DEFAULT_VERSION, problems));
   }
 
   private static boolean isUnproven(Version version, Version oldest) {
@@ -201,10 +193,9 @@ public final class VersionChecks {
   private static Optional<String> ofConfluent(String version) {
     return Version.of(version)
         .filter(tag -> tag.major() == 7 || tag.major() == 8)
-        .map(
-            tag ->
-                "use a version of Apache Kafka, or leave the version out; Confluent's tag %s has Kafka %d.%d"
-                    .formatted(version, tag.major() - 4, tag.minor()));
+        .map(tag ->
+            "use a version of Apache Kafka, or leave the version out; Confluent's tag %s has Kafka %d.%d"
+                .formatted(version, tag.major() - 4, tag.minor()));
   }
 
   /** A specified version, and the one that the target runs. */

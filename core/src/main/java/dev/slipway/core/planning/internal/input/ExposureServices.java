@@ -19,11 +19,10 @@ public final class ExposureServices {
     }
     return needs
         .serviceType()
-        .map(
-            type ->
-                type == ServiceType.LOAD_BALANCER
-                    ? names.loadBalancer(broker, listener)
-                    : names.externalService(broker, listener));
+        .map(type ->
+            type == ServiceType.LOAD_BALANCER
+                ? names.loadBalancer(broker, listener)
+                : names.externalService(broker, listener));
   }
 
   /** Returns the Service that leads to all brokers. */

@@ -132,9 +132,8 @@ public record ListenerProtocols(PlanningContext inputs) {
     return inputs
         .security()
         .flatMap(SecuritySpec::signingKeys)
-        .filter(
-            url ->
-                !(inputs.facts() instanceof LoopbackFacts) || url.startsWith("http://localhost"));
+        .filter(url ->
+            !(inputs.facts() instanceof LoopbackFacts) || url.startsWith("http://localhost"));
   }
 
   public boolean acceptTokens() {

@@ -104,43 +104,40 @@ public record PlanningContext(
     List<ExposedPortRequest> exposedPorts = new ArrayList<>();
     zookeeper()
         .flatMap(ZooKeeperSpec::exposure)
-        .ifPresent(
-            exposure ->
-                exposedPorts.add(
-                    exposedPort(
-                        ListenerNeeds.ZOOKEEPER,
-                        EntrancePlan.OUTSIDE,
-                        new Party.Nodes(NodeRole.ZOOKEEPER, names.identity(NodeRole.ZOOKEEPER)),
-                        nodes(NodeRole.ZOOKEEPER, servers()),
-                        names.layout(NodeRole.ZOOKEEPER).port(Use.CLIENT),
-                        exposure)));
+        .ifPresent(exposure ->
+            exposedPorts.add(
+                exposedPort(
+                    ListenerNeeds.ZOOKEEPER,
+                    EntrancePlan.OUTSIDE,
+                    new Party.Nodes(NodeRole.ZOOKEEPER, names.identity(NodeRole.ZOOKEEPER)),
+                    nodes(NodeRole.ZOOKEEPER, servers()),
+                    names.layout(NodeRole.ZOOKEEPER).port(Use.CLIENT),
+                    exposure)));
     spec.kafka()
         .jmx()
-        .ifPresent(
-            jmx ->
-                exposedPorts.add(
-                    exposedPort(
-                        ListenerNeeds.JMX,
-                        EntrancePlan.JMX,
-                        new Party.Nodes(NodeRole.BROKER, names.identity(NodeRole.BROKER)),
-                        nodes(NodeRole.BROKER, brokers()),
-                        KubernetesPorts.JMX,
-                        jmx.exposure())));
+        .ifPresent(jmx ->
+            exposedPorts.add(
+                exposedPort(
+                    ListenerNeeds.JMX,
+                    EntrancePlan.JMX,
+                    new Party.Nodes(NodeRole.BROKER, names.identity(NodeRole.BROKER)),
+                    nodes(NodeRole.BROKER, brokers()),
+                    KubernetesPorts.JMX,
+                    jmx.exposure())));
     monitoring
         .flatMap(MonitoringSpec::prometheus)
         .flatMap(PrometheusSpec::exposure)
-        .ifPresent(
-            exposure ->
-                exposedPorts.add(
-                    exposedPort(
-                        ListenerNeeds.PROMETHEUS,
-                        EntrancePlan.OUTSIDE,
-                        new Party.Companion(
-                            CompanionPlan.Role.PROMETHEUS,
-                            names.identity(CompanionPlan.Role.PROMETHEUS)),
-                        List.of(names.monitoringWorkload(CompanionPlan.Role.PROMETHEUS) + "-0"),
-                        KubernetesPorts.PROMETHEUS,
-                        exposure)));
+        .ifPresent(exposure ->
+            exposedPorts.add(
+                exposedPort(
+                    ListenerNeeds.PROMETHEUS,
+                    EntrancePlan.OUTSIDE,
+                    new Party.Companion(
+                        CompanionPlan.Role.PROMETHEUS,
+                        names.identity(CompanionPlan.Role.PROMETHEUS)),
+                    List.of(names.monitoringWorkload(CompanionPlan.Role.PROMETHEUS) + "-0"),
+                    KubernetesPorts.PROMETHEUS,
+                    exposure)));
     return exposedPorts;
   }
 

@@ -31,9 +31,8 @@ public enum SecurityStage {
     return inputs
         .security()
         .map(SecuritySpec::migrationStage)
-        .map(
-            stage ->
-                stage > 0 && inputs.facts() instanceof KubernetesFacts ? values()[stage] : SECURED)
+        .map(stage ->
+            stage > 0 && inputs.facts() instanceof KubernetesFacts ? values()[stage] : SECURED)
         .orElse(PLAINTEXT);
   }
 

@@ -48,10 +48,9 @@ public final class ExistingZooKeeperQuorum implements Quorum {
   @Override
   public List<TrafficEdge> traffic(Party brokers) {
     return plan.servers().stream()
-        .map(
-            server ->
-                new TrafficEdge(
-                    brokers, new Party.Elsewhere(server.host()), server.port(), Reason.CLIENT))
+        .map(server ->
+            new TrafficEdge(
+                brokers, new Party.Elsewhere(server.host()), server.port(), Reason.CLIENT))
         .toList();
   }
 }

@@ -69,9 +69,8 @@ public final class KraftQuorum implements Quorum {
   private List<VoterPlan> voters(int count) {
 
     return IntStream.range(0, count)
-        .mapToObj(
-            ordinal ->
-                new VoterPlan(inputs.layoutOfVoters().id(ordinal), addresses.controller(ordinal)))
+        .mapToObj(ordinal ->
+            new VoterPlan(inputs.layoutOfVoters().id(ordinal), addresses.controller(ordinal)))
         .toList();
   }
 
@@ -83,12 +82,11 @@ public final class KraftQuorum implements Quorum {
 
   private List<ControllerPlan> controllers() {
     List<ControllerPlan> controllers = new ArrayList<>();
-    own.ifPresent(
-        spec -> {
-          for (int ordinal = 0; ordinal < voters.size(); ordinal++) {
-            controllers.add(controller(spec, ordinal));
-          }
-        });
+    own.ifPresent(spec -> {
+      for (int ordinal = 0; ordinal < voters.size(); ordinal++) {
+        controllers.add(controller(spec, ordinal));
+      }
+    });
     return controllers;
   }
 
@@ -146,24 +144,21 @@ public final class KraftQuorum implements Quorum {
   private String listeners(VoterPlan voter) {
 
     return listenerNames().stream()
-        .map(
-            name ->
-                name
-                    + "://"
-                    + new Endpoint(
-                        addresses.bindHost(), addresses.controllerPort(voter, port(name))))
+        .map(name ->
+            name
+                + "://"
+                + new Endpoint(addresses.bindHost(), addresses.controllerPort(voter, port(name))))
         .collect(Collectors.joining(","));
   }
 
   private String protocols() {
     ListenerProtocols protocols = new ListenerProtocols(inputs);
     return listenerNames().stream()
-        .map(
-            name ->
-                name
-                    + ":"
-                    + (name.equals(LISTENER) ? protocols.ofControllers() : protocols.mutualTls())
-                        .protocol())
+        .map(name ->
+            name
+                + ":"
+                + (name.equals(LISTENER) ? protocols.ofControllers() : protocols.mutualTls())
+                    .protocol())
         .collect(Collectors.joining(","));
   }
 
@@ -264,28 +259,26 @@ public final class KraftQuorum implements Quorum {
   public List<NodeGroup> groups() {
     KafkaSpec brokers = inputs.spec().kafka();
     return own.stream()
-        .map(
-            spec ->
-                new NodeGroup(
-                    EnumSet.of(NodeRole.CONTROLLER),
-                    spec,
-                    WorkloadPlanner.image(brokers),
-                    plan.controllers(),
-                    ports()))
+        .map(spec ->
+            new NodeGroup(
+                EnumSet.of(NodeRole.CONTROLLER),
+                spec,
+                WorkloadPlanner.image(brokers),
+                plan.controllers(),
+                ports()))
         .toList();
   }
 
   private List<PortPlan> ports() {
     return listenerNames().stream()
         .sorted()
-        .map(
-            name ->
-                new PortPlan(
-                    name.equals(LISTENER)
-                        ? inputs.layoutOfVoters().portName(Use.CONTROLLER)
-                        : "tcp-ctrl-migr",
-                    port(name),
-                    "controllers and brokers"))
+        .map(name ->
+            new PortPlan(
+                name.equals(LISTENER)
+                    ? inputs.layoutOfVoters().portName(Use.CONTROLLER)
+                    : "tcp-ctrl-migr",
+                port(name),
+                "controllers and brokers"))
         .toList();
   }
 

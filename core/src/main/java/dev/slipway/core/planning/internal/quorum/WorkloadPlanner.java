@@ -108,9 +108,8 @@ public final class WorkloadPlanner {
 
   private List<PortPlan> brokerPorts() {
     return listeners.stream()
-        .map(
-            listener ->
-                new PortPlan(portName(listener), listener.port(), listener.audience().words()))
+        .map(listener ->
+            new PortPlan(portName(listener), listener.port(), listener.audience().words()))
         .toList();
   }
 

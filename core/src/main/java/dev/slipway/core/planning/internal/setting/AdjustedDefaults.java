@@ -81,11 +81,10 @@ public final class AdjustedDefaults {
       return;
     }
     long max = Math.max(1, fewer.getAsLong() - 1);
-    defaults.replaceAll(
-        setting ->
-            setting.key().equals(inSync) && Long.parseLong(setting.value()) > max
-                ? setting(inSync, max, "one less than " + replicas)
-                : setting);
+    defaults.replaceAll(setting ->
+        setting.key().equals(inSync) && Long.parseLong(setting.value()) > max
+            ? setting(inSync, max, "one less than " + replicas)
+            : setting);
   }
 
   /**
@@ -113,10 +112,8 @@ public final class AdjustedDefaults {
     // With a number from a configuration provider, Kafka's default applies, enough for 127 threads.
     fitted.remove(CLEANER_BUFFER);
     number(configured, CLEANER_THREADS)
-        .ifPresent(
-            count ->
-                fitted.put(
-                    CLEANER_BUFFER, Long.toString(Long.parseLong(buffer) * Math.max(1, count))));
+        .ifPresent(count ->
+            fitted.put(CLEANER_BUFFER, Long.toString(Long.parseLong(buffer) * Math.max(1, count))));
     return fitted;
   }
 

@@ -47,13 +47,8 @@ final class AdjustedLimits {
       heartbeat.ifPresent(value -> raiseLimit(groups, HEARTBEAT, value));
     }
     number("replica.lag.time.max.ms")
-        .ifPresent(
-            lag ->
-                fit(
-                    "replica.fetch.wait.max.ms",
-                    lag,
-                    wait -> wait > lag,
-                    "replica.lag.time.max.ms"));
+        .ifPresent(lag ->
+            fit("replica.fetch.wait.max.ms", lag, wait -> wait > lag, "replica.lag.time.max.ms"));
     return fitted;
   }
 

@@ -44,13 +44,12 @@ public final class ConfigBuilder {
 
   private ConfigBuilder layer(Map<String, String> values, Origin origin, String reason) {
     new TreeMap<>(values)
-        .forEach(
-            (key, value) -> {
-              PlannedSetting there = settings.get(key);
-              if (there == null || there.origin() != Origin.TOPOLOGY) {
-                settings.put(key, new PlannedSetting(key, value, origin, reason));
-              }
-            });
+        .forEach((key, value) -> {
+          PlannedSetting there = settings.get(key);
+          if (there == null || there.origin() != Origin.TOPOLOGY) {
+            settings.put(key, new PlannedSetting(key, value, origin, reason));
+          }
+        });
     return this;
   }
 

@@ -71,63 +71,55 @@ public final class SaslSettings {
       if (listener.audience() != ListenerPlan.Audience.BROKERS
           && listener.security() instanceof ListenerSecurity.GivenSasl) {
         sasl.mechanisms()
-            .forEach(
-                mechanism ->
-                    addLogin(
-                        SecurityPlan.prefix(listener), mechanism, Optional.empty(), sasl.users()));
+            .forEach(mechanism ->
+                addLogin(SecurityPlan.prefix(listener), mechanism, Optional.empty(), sasl.users()));
       }
     }
     // Controllers connect to brokers during a migration to KRaft.
     sasl.interBrokerUser()
-        .ifPresent(
-            user -> {
-              node.topology(
-                  "sasl.mechanism.inter.broker.protocol",
-                  sasl.interBrokerMechanism().kafkaName(),
-                  REASON);
-              sasl.mechanisms()
-                  .forEach(
-                      mechanism ->
-                          addLogin(
-                              "listener.name." + internalListener.toLowerCase(Locale.ROOT) + ".",
-                              mechanism,
-                              Optional.of(user),
-                              sasl.users()));
-            });
+        .ifPresent(user -> {
+          node.topology(
+              "sasl.mechanism.inter.broker.protocol",
+              sasl.interBrokerMechanism().kafkaName(),
+              REASON);
+          sasl.mechanisms()
+              .forEach(mechanism ->
+                  addLogin(
+                      "listener.name." + internalListener.toLowerCase(Locale.ROOT) + ".",
+                      mechanism,
+                      Optional.of(user),
+                      sasl.users()));
+        });
     sasl.controllerUser()
-        .ifPresent(
-            user -> {
-              String prefix = "listener.name.controller.";
-              node.topology("sasl.mechanism.controller.protocol", SaslMechanism.PLAIN, REASON)
-                  .topology(prefix + "sasl.enabled.mechanisms", SaslMechanism.PLAIN, REASON);
-              addLogin(prefix, SaslMechanism.PLAIN, Optional.of(user), List.of());
-            });
+        .ifPresent(user -> {
+          String prefix = "listener.name.controller.";
+          node.topology("sasl.mechanism.controller.protocol", SaslMechanism.PLAIN, REASON)
+              .topology(prefix + "sasl.enabled.mechanisms", SaslMechanism.PLAIN, REASON);
+          addLogin(prefix, SaslMechanism.PLAIN, Optional.of(user), List.of());
+        });
   }
 
   private void addLogin(
       String prefix, SaslMechanism mechanism, Optional<SaslUser> own, List<SaslUser> others) {
     StringBuilder jaas =
         new StringBuilder(ClassNames.originalJaas(SaslUsers.loginModule(mechanism) + " required"));
-    own.ifPresent(
-        user ->
-            jaas.append(" username=\"")
-                .append(user.name())
-                .append("\" password=")
-                .append(password(user)));
+    own.ifPresent(user ->
+        jaas.append(" username=\"")
+            .append(user.name())
+            .append("\" password=")
+            .append(password(user)));
     if (mechanism == SaslMechanism.PLAIN) {
       // Only a name in quotes can have an at sign.
       Stream.concat(own.stream(), others.stream())
           .distinct()
-          .forEach(
-              user ->
-                  jaas.append(" \"user_").append(user.name()).append("\"=").append(password(user)));
+          .forEach(user ->
+              jaas.append(" \"user_").append(user.name()).append("\"=").append(password(user)));
       new TreeMap<>(sasl.passwords())
-          .forEach(
-              (user, password) ->
-                  jaas.append(" \"user_")
-                      .append(user)
-                      .append("\"=")
-                      .append(SaslUsers.quoted(password)));
+          .forEach((user, password) ->
+              jaas.append(" \"user_")
+                  .append(user)
+                  .append("\"=")
+                  .append(SaslUsers.quoted(password)));
     }
     node.topology(
         prefix + mechanism.kafkaName().toLowerCase(Locale.ROOT) + ".sasl.jaas.config",

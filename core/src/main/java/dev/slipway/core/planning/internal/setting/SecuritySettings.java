@@ -104,18 +104,17 @@ public final class SecuritySettings {
             PERMISSIONS);
     listeners.stream()
         .filter(listener -> listener.audience() != Audience.BROKERS)
-        .forEach(
-            listener -> {
-              addListener(node, inputs, listener, tls.folder());
-              if (listener.security() instanceof ListenerSecurity.OAuth) {
-                inputs
-                    .security()
-                    .get()
-                    .listener(listener.name())
-                    .oauth()
-                    .ifPresent(provider -> addProvider(node, inputs, listener, provider));
-              }
-            });
+        .forEach(listener -> {
+          addListener(node, inputs, listener, tls.folder());
+          if (listener.security() instanceof ListenerSecurity.OAuth) {
+            inputs
+                .security()
+                .get()
+                .listener(listener.name())
+                .oauth()
+                .ifPresent(provider -> addProvider(node, inputs, listener, provider));
+          }
+        });
     if (listeners.stream()
         .anyMatch(listener -> listener.security().accepts(Authentication.SERVICE_ACCOUNT_TOKEN))) {
       addTokens(node, inputs, tls.folder());

@@ -118,11 +118,10 @@ class NodeAddressesTest {
         .containsExactly("10.0.0.1", "10.0.0.1", "10.0.0.1");
     assertThat(problems(facts(A.withState(State.NOT_READY), B.withState(State.CORDONED))))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(ProblemCode.NODE_ADDRESS_UNKNOWN);
-              assertThat(problem.value()).isEqualTo("a: not ready, b: cordoned");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(ProblemCode.NODE_ADDRESS_UNKNOWN);
+          assertThat(problem.value()).isEqualTo("a: not ready, b: cordoned");
+        });
   }
 
   @Test
@@ -139,11 +138,10 @@ class NodeAddressesTest {
     assertThat(hosts(degraded)).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     assertThat(problems(degraded))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(ProblemCode.NODE_NOT_READY);
-              assertThat(problem.value()).isEqualTo("10.0.0.2 of b, which is not ready");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(ProblemCode.NODE_NOT_READY);
+          assertThat(problem.value()).isEqualTo("10.0.0.2 of b, which is not ready");
+        });
   }
 
   @Test
@@ -184,11 +182,10 @@ class NodeAddressesTest {
     assertThat(hosts(mixed)).containsExactly("192.0.2.1", "192.0.2.2", "192.0.2.1");
     assertThat(problems(mixed))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(ProblemCode.NODE_ADDRESSES_DIFFER);
-              assertThat(problem.value()).isEqualTo("no EXTERNAL_IP of c");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(ProblemCode.NODE_ADDRESSES_DIFFER);
+          assertThat(problem.value()).isEqualTo("no EXTERNAL_IP of c");
+        });
   }
 
   @Test

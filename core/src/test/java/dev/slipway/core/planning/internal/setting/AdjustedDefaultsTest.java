@@ -21,12 +21,11 @@ class AdjustedDefaultsTest {
   void derivesMinInSyncReplicasFromReplicationFactor(String replicas, String inSync) {
     NodeConfig config =
         broker(
-            kafka(
-                k ->
-                    k.brokers(5)
-                        .setting("default.replication.factor", replicas)
-                        .setting("offsets.topic.replication.factor", replicas)
-                        .setting("transaction.state.log.replication.factor", replicas)));
+            kafka(k ->
+                k.brokers(5)
+                    .setting("default.replication.factor", replicas)
+                    .setting("offsets.topic.replication.factor", replicas)
+                    .setting("transaction.state.log.replication.factor", replicas)));
 
     assertThat(config.value("min.insync.replicas")).contains(inSync);
     assertThat(config.value("transaction.state.log.min.isr")).contains(inSync);
@@ -36,11 +35,10 @@ class AdjustedDefaultsTest {
   void keepsConfiguredMinInSyncReplicas() {
     NodeConfig config =
         broker(
-            kafka(
-                k ->
-                    k.brokers(5)
-                        .setting("default.replication.factor", "5")
-                        .setting("min.insync.replicas", "1")));
+            kafka(k ->
+                k.brokers(5)
+                    .setting("default.replication.factor", "5")
+                    .setting("min.insync.replicas", "1")));
 
     assertThat(config.value("min.insync.replicas")).contains("1");
   }

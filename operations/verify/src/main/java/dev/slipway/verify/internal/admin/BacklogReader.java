@@ -21,14 +21,13 @@ record BacklogReader(KafkaRequests kafka) {
     Map<TopicPartition, Integer> leaders = new HashMap<>();
     new TopicReader(kafka)
         .partitions()
-        .forEach(
-            (key, partition) -> {
-              if (TopicReader.leader(partition) >= 0
-                  && ids(partition.replicas()).contains(broker)
-                  && !ids(partition.isr()).contains(broker)) {
-                leaders.put(key, TopicReader.leader(partition));
-              }
-            });
+        .forEach((key, partition) -> {
+          if (TopicReader.leader(partition) >= 0
+              && ids(partition.replicas()).contains(broker)
+              && !ids(partition.isr()).contains(broker)) {
+            leaders.put(key, TopicReader.leader(partition));
+          }
+        });
     long bytes = 0;
     Map<TopicPartition, Long> own =
         leaders.isEmpty() ? Map.of() : kafka.replicaSizes(List.of(broker));

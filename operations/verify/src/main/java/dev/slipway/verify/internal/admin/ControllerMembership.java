@@ -170,9 +170,8 @@ final class ControllerMembership {
     return wanted.stream()
         .filter(voter -> voter.id() == member.replicaId())
         .findFirst()
-        .map(
-            voter ->
-                of(quorum.observers(), voter).filter(copy -> isNewer(copy, member)).isPresent())
+        .map(voter ->
+            of(quorum.observers(), voter).filter(copy -> isNewer(copy, member)).isPresent())
         .orElse(true);
   }
 

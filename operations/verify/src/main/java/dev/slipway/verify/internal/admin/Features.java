@@ -61,10 +61,9 @@ final class Features {
           List.of(),
           dryRun
               .error()
-              .map(
-                  error ->
-                      error.getMessage()
-                          + " If that controller was removed, deploy the former number of controllers, and then the lower number again"));
+              .map(error ->
+                  error.getMessage()
+                      + " If that controller was removed, deploy the former number of controllers, and then the lower number again"));
     }
     dryRun.get();
     before.run();
@@ -93,21 +92,19 @@ final class Features {
         DefaultFeatures.METADATA, (feature, level) -> (short) Math.min(level, highest));
     Map<String, Short> behind = new TreeMap<>();
     DefaultFeatures.of(supported)
-        .forEach(
-            (feature, level) -> {
-              FinalizedVersionRange used = now.finalizedFeatures().get(feature);
-              if ((used == null ? 0 : used.maxVersionLevel()) < level) {
-                behind.put(feature, level);
-              }
-            });
+        .forEach((feature, level) -> {
+          FinalizedVersionRange used = now.finalizedFeatures().get(feature);
+          if ((used == null ? 0 : used.maxVersionLevel()) < level) {
+            behind.put(feature, level);
+          }
+        });
     return behind;
   }
 
   private Response<Void> raise(Map<String, Short> levels, boolean rehearse, Duration timeout) {
     Map<String, FeatureUpdate> updates = new TreeMap<>();
-    levels.forEach(
-        (feature, level) ->
-            updates.put(feature, new FeatureUpdate(level, FeatureUpdate.UpgradeType.UPGRADE)));
+    levels.forEach((feature, level) ->
+        updates.put(feature, new FeatureUpdate(level, FeatureUpdate.UpgradeType.UPGRADE)));
     UpdateFeaturesOptions options =
         new UpdateFeaturesOptions().validateOnly(rehearse).timeoutMs(TimeLimit.millis(timeout));
     return Response.await(
@@ -118,10 +115,9 @@ final class Features {
     FeatureMetadata now = kafka.await(kafka.admin().describeFeatures().featureMetadata());
     return Optional.ofNullable(now.finalizedFeatures().get(DefaultFeatures.METADATA))
         .flatMap(used -> KafkaReleases.known(used.maxVersionLevel()))
-        .flatMap(
-            finalized ->
-                Optional.ofNullable(now.supportedFeatures().get(DefaultFeatures.METADATA))
-                    .flatMap(range -> KafkaReleases.known(range.maxVersion()))
-                    .map(running -> new ClusterAdmin.Versions(finalized, running)));
+        .flatMap(finalized ->
+            Optional.ofNullable(now.supportedFeatures().get(DefaultFeatures.METADATA))
+                .flatMap(range -> KafkaReleases.known(range.maxVersion()))
+                .map(running -> new ClusterAdmin.Versions(finalized, running)));
   }
 }

@@ -247,10 +247,9 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
     config.entries().stream()
         .filter(BrokerReader::isOfOneBroker)
         .map(ConfigEntry::name)
-        .forEach(
-            name ->
-                own.computeIfAbsent(name.contains("listener") ? "" : name, group -> new TreeMap<>())
-                    .put(name, Optional.empty()));
+        .forEach(name ->
+            own.computeIfAbsent(name.contains("listener") ? "" : name, group -> new TreeMap<>())
+                .put(name, Optional.empty()));
     List<String> refused = new ArrayList<>();
     for (Map<String, Optional<String>> together : own.values()) {
       try {
@@ -278,14 +277,13 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   public void resetTopicSettings(Map<String, Set<String>> settings, Duration timeout) {
     Config defaults = new TopicWriter(within(timeout)).defaults();
     // One topic after the other, so that an interruption leaves at most one with these values.
-    settings.forEach(
-        (topic, names) -> {
-          configureTopics(
-              Map.of(topic, names),
-              name -> Optional.ofNullable(defaults.get(name)).map(ConfigEntry::value),
-              timeout);
-          forgetTopicSettings(Map.of(topic, names), timeout);
-        });
+    settings.forEach((topic, names) -> {
+      configureTopics(
+          Map.of(topic, names),
+          name -> Optional.ofNullable(defaults.get(name)).map(ConfigEntry::value),
+          timeout);
+      forgetTopicSettings(Map.of(topic, names), timeout);
+    });
   }
 
   private void configureTopics(
@@ -293,9 +291,8 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
       Function<String, Optional<String>> value,
       Duration timeout) {
     Map<String, Map<String, Optional<String>>> changes = new HashMap<>();
-    settings.forEach(
-        (topic, names) ->
-            changes.put(topic, names.stream().collect(Collectors.toMap(name -> name, value))));
+    settings.forEach((topic, names) ->
+        changes.put(topic, names.stream().collect(Collectors.toMap(name -> name, value))));
     new KafkaAdmin(kafka.eachWithin(Timeout.exact(timeout))).configureTopics(changes);
   }
 
@@ -303,12 +300,11 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   public void configureTopics(Map<String, Map<String, Optional<String>>> settings) {
     new TopicWriter(kafka)
         .configure(settings)
-        .forEach(
-            (topic, response) -> {
-              if (!response.is(UnknownTopicOrPartitionException.class)) {
-                response.get("settings of topic " + topic + " can't be changed");
-              }
-            });
+        .forEach((topic, response) -> {
+          if (!response.is(UnknownTopicOrPartitionException.class)) {
+            response.get("settings of topic " + topic + " can't be changed");
+          }
+        });
   }
 
   @Override

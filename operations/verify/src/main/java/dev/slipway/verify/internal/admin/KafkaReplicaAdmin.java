@@ -104,14 +104,13 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     Map<TopicPartition, List<Integer>> moves = topics.moves();
     List<PartitionReplicas> partitions = new ArrayList<>();
     TopicReader.partitions(topics.describe(topics.names()))
-        .forEach(
-            (key, partition) ->
-                partitions.add(
-                    new PartitionReplicas(
-                        key.topic(),
-                        key.partition(),
-                        moves.getOrDefault(key, ids(partition.replicas())),
-                        sizes.getOrDefault(key, 0L))));
+        .forEach((key, partition) ->
+            partitions.add(
+                new PartitionReplicas(
+                    key.topic(),
+                    key.partition(),
+                    moves.getOrDefault(key, ids(partition.replicas())),
+                    sizes.getOrDefault(key, 0L))));
     return partitions;
   }
 
@@ -229,15 +228,14 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     Set<Integer> running = racks().keySet();
     Map<TopicPartition, TopicPartitionInfo> partitions = topics.partitions();
     Set<String> going = new TreeSet<>();
-    moves.forEach(
-        (key, move) -> {
-          TopicPartitionInfo partition = partitions.get(key);
-          if (partition != null && move.canBeCanceled(running, ids(partition.isr()))) {
-            cancel(key, move.former());
-          } else {
-            going.add(key.topic());
-          }
-        });
+    moves.forEach((key, move) -> {
+      TopicPartitionInfo partition = partitions.get(key);
+      if (partition != null && move.canBeCanceled(running, ids(partition.isr()))) {
+        cancel(key, move.former());
+      } else {
+        going.add(key.topic());
+      }
+    });
     awaitSettled(Map.of());
     return going;
   }
@@ -273,9 +271,8 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
 
   @Override
   public List<PartitionReplicas> ledBy(int broker) {
-    return select(
-        partition ->
-            partition.replicas().get(0).id() == broker && TopicReader.leader(partition) == broker);
+    return select(partition ->
+        partition.replicas().get(0).id() == broker && TopicReader.leader(partition) == broker);
   }
 
   @Override
@@ -284,20 +281,19 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     Map<TopicPartition, List<Integer>> orders = new HashMap<>();
     topics
         .partitions()
-        .forEach(
-            (key, partition) -> {
-              List<Integer> order = ids(partition.replicas());
-              List<Integer> inSync = ids(partition.isr());
-              Optional<Integer> next =
-                  inSync.stream().filter(id -> id != TopicReader.leader(partition)).findFirst();
-              if (order.contains(follower)
-                  && !inSync.contains(follower)
-                  && next.isPresent()
-                  && !moving.contains(key)) {
-                orders.put(key, order);
-                begin(key, Stream.concat(next.stream(), order.stream()).distinct().toList());
-              }
-            });
+        .forEach((key, partition) -> {
+          List<Integer> order = ids(partition.replicas());
+          List<Integer> inSync = ids(partition.isr());
+          Optional<Integer> next =
+              inSync.stream().filter(id -> id != TopicReader.leader(partition)).findFirst();
+          if (order.contains(follower)
+              && !inSync.contains(follower)
+              && next.isPresent()
+              && !moving.contains(key)) {
+            orders.put(key, order);
+            begin(key, Stream.concat(next.stream(), order.stream()).distinct().toList());
+          }
+        });
     elect(orders.keySet());
     orders.forEach(this::begin);
     return orders.size();
@@ -305,10 +301,9 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
 
   @Override
   public List<String> inSyncOnlyOn(Set<Integer> brokers) {
-    return select(
-            partition ->
-                partition.replicas().stream().anyMatch(node -> brokers.contains(node.id()))
-                    && partition.isr().stream().allMatch(node -> brokers.contains(node.id())))
+    return select(partition ->
+            partition.replicas().stream().anyMatch(node -> brokers.contains(node.id()))
+                && partition.isr().stream().allMatch(node -> brokers.contains(node.id())))
         .stream()
         .map(PartitionReplicas::name)
         .toList();
@@ -328,14 +323,12 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     List<PartitionReplicas> selected = new ArrayList<>();
     topics
         .partitions()
-        .forEach(
-            (key, partition) -> {
-              if (which.test(partition)) {
-                selected.add(
-                    new PartitionReplicas(
-                        key.topic(), key.partition(), ids(partition.replicas()), 0));
-              }
-            });
+        .forEach((key, partition) -> {
+          if (which.test(partition)) {
+            selected.add(
+                new PartitionReplicas(key.topic(), key.partition(), ids(partition.replicas()), 0));
+          }
+        });
     return selected;
   }
 

@@ -178,9 +178,8 @@ final class PasswordSynchronizer {
             .toList();
     Set<String> refused = uncertain.isEmpty() ? Set.of() : refused(uncertain, broker.getAsInt());
     return planned.keySet().stream()
-        .filter(
-            user ->
-                !existing().containsKey(user) || missing.contains(user) || refused.contains(user))
+        .filter(user ->
+            !existing().containsKey(user) || missing.contains(user) || refused.contains(user))
         .toList();
   }
 
@@ -190,17 +189,16 @@ final class PasswordSynchronizer {
       Map<String, Future<Optional<Boolean>>> logins = new LinkedHashMap<>();
       users.forEach(user -> logins.put(user, threads.submit(() -> accepts(id, user))));
       Set<String> refused = new HashSet<>();
-      logins.forEach(
-          (user, login) -> {
-            Response<Optional<Boolean>> response = Response.await(login, Deadline.never());
-            // The Secret of a user is read for its login, which can fail too.
-            if (response.error().orElse(null) instanceof RuntimeException failure) {
-              throw failure;
-            }
-            if (!response.get().orElse(false)) {
-              refused.add(user);
-            }
-          });
+      logins.forEach((user, login) -> {
+        Response<Optional<Boolean>> response = Response.await(login, Deadline.never());
+        // The Secret of a user is read for its login, which can fail too.
+        if (response.error().orElse(null) instanceof RuntimeException failure) {
+          throw failure;
+        }
+        if (!response.get().orElse(false)) {
+          refused.add(user);
+        }
+      });
       return refused;
     } finally {
       threads.shutdownNow();

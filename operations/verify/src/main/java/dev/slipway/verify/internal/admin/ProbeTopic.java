@@ -170,21 +170,19 @@ public final class ProbeTopic {
 
   private boolean elect(Map<Integer, Integer> leaders) {
     Set<TopicPartition> misplaced = new HashSet<>();
-    leaders.forEach(
-        (partition, leader) -> {
-          if (!ids.get(partition).equals(leader)) {
-            misplaced.add(partition(partition));
-          }
-        });
+    leaders.forEach((partition, leader) -> {
+      if (!ids.get(partition).equals(leader)) {
+        misplaced.add(partition(partition));
+      }
+    });
     // With any other error, a preferred leader is not in sync yet, and the next check tries again.
     return kafka
         .response(kafka.admin().electLeaders(ElectionType.PREFERRED, misplaced).partitions())
         .value()
-        .filter(
-            errors ->
-                errors.values().stream()
-                    .flatMap(Optional::stream)
-                    .allMatch(ElectionNotNeededException.class::isInstance))
+        .filter(errors ->
+            errors.values().stream()
+                .flatMap(Optional::stream)
+                .allMatch(ElectionNotNeededException.class::isInstance))
         .isPresent();
   }
 }

@@ -39,17 +39,16 @@ record Reassignments(KafkaRequests kafka) {
     Map<TopicPartition, Move> moves = new HashMap<>();
     kafka
         .await(kafka.admin().listPartitionReassignments().reassignments())
-        .forEach(
-            (key, move) ->
-                moves.put(
-                    key,
-                    new Move(
-                        without(move.replicas(), move.addingReplicas()),
-                        new PartitionReplicas(
-                            key.topic(),
-                            key.partition(),
-                            without(move.replicas(), move.removingReplicas()),
-                            0))));
+        .forEach((key, move) ->
+            moves.put(
+                key,
+                new Move(
+                    without(move.replicas(), move.addingReplicas()),
+                    new PartitionReplicas(
+                        key.topic(),
+                        key.partition(),
+                        without(move.replicas(), move.removingReplicas()),
+                        0))));
     return moves;
   }
 
@@ -61,29 +60,25 @@ record Reassignments(KafkaRequests kafka) {
   ReplicaSizes sizes(Predicate<TopicPartition> which) {
     Map<String, List<Integer>> adding = new HashMap<>();
     read()
-        .forEach(
-            (key, move) -> {
-              if (which.test(key)) {
-                adding.put(move.next().name(), move.adding());
-              }
-            });
+        .forEach((key, move) -> {
+          if (which.test(key)) {
+            adding.put(move.next().name(), move.adding());
+          }
+        });
     List<Integer> running = TopicReader.ids(kafka.brokers());
     Map<Integer, Map<String, Long>> sizes = new HashMap<>();
     Map<Integer, Long> free = new HashMap<>();
     kafka
         .dataFolders(running)
-        .forEach(
-            (broker, response) ->
-                response
-                    .value()
-                    .ifPresent(
-                        folders -> {
-                          sizes.put(broker, byName(folders));
-                          for (LogDirDescription folder : folders.values()) {
-                            usableBytes(folder)
-                                .ifPresent(bytes -> free.merge(broker, bytes, Long::sum));
-                          }
-                        }));
+        .forEach((broker, response) ->
+            response
+                .value()
+                .ifPresent(folders -> {
+                  sizes.put(broker, byName(folders));
+                  for (LogDirDescription folder : folders.values()) {
+                    usableBytes(folder).ifPresent(bytes -> free.merge(broker, bytes, Long::sum));
+                  }
+                }));
     return new ReplicaSizes(
         sizes, Set.copyOf(without(running, List.copyOf(sizes.keySet()))), free, adding);
   }

@@ -22,10 +22,8 @@ record RestartCheck(KafkaRequests kafka) {
     QuorumInfo quorum = kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo());
     Map<Integer, Long> caughtUp = new HashMap<>();
     Stream.concat(quorum.voters().stream(), quorum.observers().stream())
-        .forEach(
-            node ->
-                caughtUp.merge(
-                    node.replicaId(), node.lastCaughtUpTimestamp().orElse(0), Math::max));
+        .forEach(node ->
+            caughtUp.merge(node.replicaId(), node.lastCaughtUpTimestamp().orElse(0), Math::max));
     return RestartRisks.whyNotInformed(
         broker, kafka.brokers().stream().map(Node::id).toList(), caughtUp);
   }
@@ -47,16 +45,15 @@ record RestartCheck(KafkaRequests kafka) {
     Set<String> names = reader.names();
     Map<String, Integer> minimums = reader.minimums(names);
     return TopicReader.partitions(reader.existing(names)).entrySet().stream()
-        .map(
-            one ->
-                new PartitionSync(
-                    new PartitionReplicas(
-                        one.getKey().topic(),
-                        one.getKey().partition(),
-                        TopicReader.ids(one.getValue().replicas()),
-                        sizes.getOrDefault(one.getKey(), 0L)),
-                    Set.copyOf(TopicReader.ids(one.getValue().isr())),
-                    minimums.getOrDefault(one.getKey().topic(), Integer.MAX_VALUE)))
+        .map(one ->
+            new PartitionSync(
+                new PartitionReplicas(
+                    one.getKey().topic(),
+                    one.getKey().partition(),
+                    TopicReader.ids(one.getValue().replicas()),
+                    sizes.getOrDefault(one.getKey(), 0L)),
+                Set.copyOf(TopicReader.ids(one.getValue().isr())),
+                minimums.getOrDefault(one.getKey().topic(), Integer.MAX_VALUE)))
         .toList();
   }
 }

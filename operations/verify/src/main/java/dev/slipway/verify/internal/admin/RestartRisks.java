@@ -44,17 +44,15 @@ final class RestartRisks {
   static Optional<String> whyNot(
       int broker, List<TopicDescription> topics, Map<String, Integer> minimums) {
     return topics.stream()
-        .flatMap(
-            topic ->
-                topic.partitions().stream()
-                    .flatMap(
-                        partition ->
-                            reason(
-                                broker,
-                                topic.name(),
-                                partition,
-                                minimums.getOrDefault(topic.name(), Integer.MAX_VALUE))
-                                .stream()))
+        .flatMap(topic ->
+            topic.partitions().stream()
+                .flatMap(partition ->
+                    reason(
+                        broker,
+                        topic.name(),
+                        partition,
+                        minimums.getOrDefault(topic.name(), Integer.MAX_VALUE))
+                        .stream()))
         .findFirst();
   }
 

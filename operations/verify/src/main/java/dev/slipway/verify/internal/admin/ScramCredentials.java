@@ -22,18 +22,17 @@ record ScramCredentials(KafkaRequests kafka, SaslMechanism mechanism) {
   void change(Map<String, Optional<String>> passwords) {
     ScramMechanism scram = ScramMechanism.fromMechanismName(mechanism.kafkaName());
     List<UserScramCredentialAlteration> changes = new ArrayList<>();
-    passwords.forEach(
-        (user, password) -> {
-          if (password.isPresent()) {
-            changes.add(
-                new UserScramCredentialUpsertion(
-                    user, new ScramCredentialInfo(scram, MIN_ITERATIONS), password.get()));
-          } else {
-            kafka
-                .response(request(List.of(new UserScramCredentialDeletion(user, scram))))
-                .unless(ResourceNotFoundException.class);
-          }
-        });
+    passwords.forEach((user, password) -> {
+      if (password.isPresent()) {
+        changes.add(
+            new UserScramCredentialUpsertion(
+                user, new ScramCredentialInfo(scram, MIN_ITERATIONS), password.get()));
+      } else {
+        kafka
+            .response(request(List.of(new UserScramCredentialDeletion(user, scram))))
+            .unless(ResourceNotFoundException.class);
+      }
+    });
     // The client hashes each password before it sends the request.
     kafka.inBatches(changes, change -> 10, this::request);
   }

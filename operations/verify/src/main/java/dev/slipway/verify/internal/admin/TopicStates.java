@@ -60,13 +60,12 @@ record TopicStates(KafkaRequests kafka) {
         (topic, response) ->
             response
                 .unless(UnknownTopicOrPartitionException.class)
-                .ifPresent(
-                    config ->
-                        settings.put(
-                            topic,
-                            names.getOrDefault(topic, Set.of()).stream()
-                                .flatMap(name -> entry(config, name).stream())
-                                .toList())));
+                .ifPresent(config ->
+                    settings.put(
+                        topic,
+                        names.getOrDefault(topic, Set.of()).stream()
+                            .flatMap(name -> entry(config, name).stream())
+                            .toList())));
     Map<String, TopicState> states = new TreeMap<>();
     for (TopicDescription topic : existing) {
       IntSummaryStatistics counts = TopicReader.replicas(topic, moves);

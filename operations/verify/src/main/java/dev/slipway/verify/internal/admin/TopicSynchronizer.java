@@ -92,12 +92,11 @@ final class TopicSynchronizer {
   private List<TopicPlan> create(List<TopicPlan> topics) {
     Map<String, Throwable> errors =
         new TopicWriter(kafka).create(topics.stream().map(TopicSynchronizer::newTopic).toList());
-    errors.forEach(
-        (topic, error) -> {
-          if (!(error instanceof TopicExistsException)) {
-            add(topic, error);
-          }
-        });
+    errors.forEach((topic, error) -> {
+      if (!(error instanceof TopicExistsException)) {
+        add(topic, error);
+      }
+    });
     return topics.stream()
         .filter(topic -> errors.get(topic.name()) instanceof TopicExistsException)
         .toList();
@@ -108,16 +107,14 @@ final class TopicSynchronizer {
     Map<String, Integer> fewer = new TreeMap<>(requests.fewerReplicas());
     new TopicWriter(kafka)
         .configure(requests.settings())
-        .forEach(
-            (topic, response) ->
-                response
-                    .error()
-                    .ifPresent(
-                        error -> {
-                          add(topic, error);
-                          // The topic may still have its higher minimum.
-                          fewer.remove(topic);
-                        }));
+        .forEach((topic, response) ->
+            response
+                .error()
+                .ifPresent(error -> {
+                  add(topic, error);
+                  // The topic may still have its higher minimum.
+                  fewer.remove(topic);
+                }));
     place(fewer);
     grow(requests.partitions());
   }

@@ -32,9 +32,8 @@ final class UncleanElection {
   /** Elects the leaders one after the other, and stops at the first that Kafka doesn't elect. */
   void elect(Map<PartitionReplicas, Integer> leaders) {
     Map<TopicPartition, List<Integer>> moves = leaders.isEmpty() ? Map.of() : topics.moves();
-    leaders.forEach(
-        (partition, leader) ->
-            elect(key(partition), moves.getOrDefault(key(partition), partition.brokers()), leader));
+    leaders.forEach((partition, leader) ->
+        elect(key(partition), moves.getOrDefault(key(partition), partition.brokers()), leader));
   }
 
   private static TopicPartition key(PartitionReplicas partition) {
@@ -117,22 +116,19 @@ final class UncleanElection {
         Batches.of(partitions.stream().map(UncleanElection::key).toList())) {
       kafka
           .await(kafka.admin().describeProducers(batch).all())
-          .forEach(
-              (partition, state) ->
-                  state
-                      .activeProducers()
-                      .forEach(
-                          producer ->
-                              producer
-                                  .currentTransactionStartOffset()
-                                  .ifPresent(
-                                      offset ->
-                                          open.add(
-                                              partition
-                                                  + " from offset "
-                                                  + offset
-                                                  + ", of producer "
-                                                  + producer.producerId()))));
+          .forEach((partition, state) ->
+              state
+                  .activeProducers()
+                  .forEach(producer ->
+                      producer
+                          .currentTransactionStartOffset()
+                          .ifPresent(offset ->
+                              open.add(
+                                  partition
+                                      + " from offset "
+                                      + offset
+                                      + ", of producer "
+                                      + producer.producerId()))));
     }
     Collections.sort(open);
     return open;

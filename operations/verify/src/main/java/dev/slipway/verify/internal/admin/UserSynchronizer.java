@@ -89,14 +89,13 @@ final class UserSynchronizer {
     deltas.addAll(passwords().deltas(logsIn));
     Map<QuotaEntity, Map<String, Double>> quotas = managedQuotas();
     plannedQuotas(quotas)
-        .forEach(
-            (entity, planned) ->
-                deltas.addAll(
-                    Delta.between(
-                        new Subject.Quotas(
-                            entity.onlyUser().map(user -> USER + user).orElseGet(entity::toString)),
-                        quotas.getOrDefault(entity, Map.of()),
-                        planned)));
+        .forEach((entity, planned) ->
+            deltas.addAll(
+                Delta.between(
+                    new Subject.Quotas(
+                        entity.onlyUser().map(user -> USER + user).orElseGet(entity::toString)),
+                    quotas.getOrDefault(entity, Map.of()),
+                    planned)));
     return deltas.stream().distinct().toList();
   }
 
@@ -201,12 +200,11 @@ final class UserSynchronizer {
       throw KafkaErrors.failure("the ACLs of broker " + broker + " can't be read", e);
     }
     return applied
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "broker "
-                        + broker
-                        + " denies reading ACLs, so Slipway's user is not among its super.users"))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "broker "
+                    + broker
+                    + " denies reading ACLs, so Slipway's user is not among its super.users"))
         .stream()
         .filter(acl -> isManaged(acl.principal()))
         .map(UserSynchronizer::binding)
@@ -247,10 +245,9 @@ final class UserSynchronizer {
         .forEach((entity, quotas) -> existing.put(QuotaEntities.of(entity), quotas));
     existing
         .keySet()
-        .removeIf(
-            entity ->
-                !managed.contains(USER + entity.word())
-                    && entity.onlyUser().filter(user -> isManaged(USER + user)).isEmpty());
+        .removeIf(entity ->
+            !managed.contains(USER + entity.word())
+                && entity.onlyUser().filter(user -> isManaged(USER + user)).isEmpty());
     return existing;
   }
 
@@ -268,19 +265,18 @@ final class UserSynchronizer {
     Map<QuotaEntity, Map<String, Double>> existing = managedQuotas();
     List<ClientQuotaAlteration> changes = new ArrayList<>();
     plannedQuotas(existing)
-        .forEach(
-            (entity, quotas) -> {
-              Map<String, Double> before = existing.getOrDefault(entity, Map.of());
-              if (!before.equals(quotas)) {
-                changes.add(
-                    new ClientQuotaAlteration(
-                        QuotaEntities.inKafka(entity),
-                        Stream.concat(before.keySet().stream(), quotas.keySet().stream())
-                            .distinct()
-                            .map(name -> new ClientQuotaAlteration.Op(name, quotas.get(name)))
-                            .toList()));
-              }
-            });
+        .forEach((entity, quotas) -> {
+          Map<String, Double> before = existing.getOrDefault(entity, Map.of());
+          if (!before.equals(quotas)) {
+            changes.add(
+                new ClientQuotaAlteration(
+                    QuotaEntities.inKafka(entity),
+                    Stream.concat(before.keySet().stream(), quotas.keySet().stream())
+                        .distinct()
+                        .map(name -> new ClientQuotaAlteration.Op(name, quotas.get(name)))
+                        .toList()));
+          }
+        });
     kafka.inBatches(
         changes,
         quota -> quota.ops().size(),

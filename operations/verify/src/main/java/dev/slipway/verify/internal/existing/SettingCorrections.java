@@ -172,11 +172,10 @@ public final class SettingCorrections {
    */
   public <T> Optional<T> option(String place, String key, T value, Consumer<Correction> applied) {
     Optional.ofNullable(pending.remove(place))
-        .ifPresent(
-            error ->
-                add(
-                    place,
-                    new Correction(key, Optional.of(value.toString()), Optional.empty(), error)));
+        .ifPresent(error ->
+            add(
+                place,
+                new Correction(key, Optional.of(value.toString()), Optional.empty(), error)));
     Optional.ofNullable(corrections.get(place)).ifPresent(applied);
     return corrections.containsKey(place) ? Optional.empty() : Optional.of(value);
   }

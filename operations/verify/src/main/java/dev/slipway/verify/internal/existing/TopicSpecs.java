@@ -38,11 +38,10 @@ public record TopicSpecs(TopicReader reader, Responses responses, Omissions omis
     Map<String, TopicDescription> described = new TreeMap<>();
     reader
         .responses(names)
-        .forEach(
-            (name, response) ->
-                responses
-                    .optional(Impact.DATA, "topics", name, response)
-                    .ifPresent(topic -> described.put(name, topic)));
+        .forEach((name, response) ->
+            responses
+                .optional(Impact.DATA, "topics", name, response)
+                .ifPresent(topic -> described.put(name, topic)));
     Map<String, Map<String, String>> settings = new HashMap<>();
     reader.settings(
         described.keySet(),
@@ -85,15 +84,13 @@ public record TopicSpecs(TopicReader reader, Responses responses, Omissions omis
           topic.name());
     }
     new TreeMap<>(settings)
-        .forEach(
-            (key, value) -> {
-              if (Secrets.isMasked(value)) {
-                omissions.add(
-                    SettingImpacts.of(key), "secret settings of topics are left out", key);
-              } else {
-                spec.setting(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (Secrets.isMasked(value)) {
+            omissions.add(SettingImpacts.of(key), "secret settings of topics are left out", key);
+          } else {
+            spec.setting(key, value);
+          }
+        });
     return spec.build();
   }
 }

@@ -49,11 +49,10 @@ final class AdmittedAdmin implements InvocationHandler {
       List<Object> all = arguments == null ? List.of() : Arrays.asList(arguments);
       new KafkaWrites(read)
           .of(method.getName(), all)
-          .map(
-              write ->
-                  method.getName().equals("incrementalAlterConfigs")
-                      ? withEffects(write, all.get(0))
-                      : write)
+          .map(write ->
+              method.getName().equals("incrementalAlterConfigs")
+                  ? withEffects(write, all.get(0))
+                  : write)
           .ifPresent(admission::admit);
     }
     try {

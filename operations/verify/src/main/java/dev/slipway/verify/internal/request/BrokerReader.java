@@ -27,14 +27,13 @@ public record BrokerReader(KafkaRequests kafka) {
                 .admin()
                 .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true))
                 .all())
-        .forEach(
-            (resource, config) ->
-                found.put(
-                    Integer.parseInt(resource.name()),
-                    keys.stream()
-                        .flatMap(key -> Stream.ofNullable(config.get(key)))
-                        .filter(entry -> entry.value() != null || inFile(entry).isPresent())
-                        .collect(Collectors.toMap(ConfigEntry::name, BrokerReader::inForce))));
+        .forEach((resource, config) ->
+            found.put(
+                Integer.parseInt(resource.name()),
+                keys.stream()
+                    .flatMap(key -> Stream.ofNullable(config.get(key)))
+                    .filter(entry -> entry.value() != null || inFile(entry).isPresent())
+                    .collect(Collectors.toMap(ConfigEntry::name, BrokerReader::inForce))));
     return found;
   }
 

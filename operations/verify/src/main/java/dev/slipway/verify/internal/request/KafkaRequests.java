@@ -115,9 +115,8 @@ public final class KafkaRequests implements AutoCloseable {
   <K, T> Map<K, Response<T>> responses(Map<K, KafkaFuture<T>> futures) {
     Deadline deadline = deadline();
     Map<K, Response<T>> responses = new LinkedHashMap<>();
-    futures.forEach(
-        (key, future) ->
-            responses.put(key, Response.await(future, deadline).withLastError(forwardingError)));
+    futures.forEach((key, future) ->
+        responses.put(key, Response.await(future, deadline).withLastError(forwardingError)));
     return responses;
   }
 
@@ -246,12 +245,11 @@ public final class KafkaRequests implements AutoCloseable {
 
   static Collection<AlterConfigOp> operations(Map<String, Optional<String>> settings) {
     List<AlterConfigOp> operations = new ArrayList<>();
-    settings.forEach(
-        (name, value) ->
-            operations.add(
-                new AlterConfigOp(
-                    new ConfigEntry(name, value.orElse("")),
-                    value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
+    settings.forEach((name, value) ->
+        operations.add(
+            new AlterConfigOp(
+                new ConfigEntry(name, value.orElse("")),
+                value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
     return operations;
   }
 

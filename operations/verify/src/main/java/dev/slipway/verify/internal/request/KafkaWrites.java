@@ -143,13 +143,12 @@ record KafkaWrites(ReadValues read) {
   private Stream<Delta> ofReplicas(
       Map.Entry<TopicPartition, Optional<NewPartitionReassignment>> partition) {
     return partition.getValue().stream()
-        .map(
-            move ->
-                Delta.of(
-                    new Subject.Topic(partition.getKey().topic()),
-                    Subject.Topic.REPLICAS,
-                    read.replicas(partition.getKey()).orElse(null),
-                    move.targetReplicas().size()));
+        .map(move ->
+            Delta.of(
+                new Subject.Topic(partition.getKey().topic()),
+                Subject.Topic.REPLICAS,
+                read.replicas(partition.getKey()).orElse(null),
+                move.targetReplicas().size()));
   }
 
   private Stream<Delta> ofSettings(Map.Entry<ConfigResource, Collection<AlterConfigOp>> changes) {
@@ -159,21 +158,19 @@ record KafkaWrites(ReadValues read) {
             ? new Subject.Topic(resource.name())
             : new Subject.Settings();
     return changes.getValue().stream()
-        .filter(
-            change ->
-                change.opType() != AlterConfigOp.OpType.DELETE
-                    || !read.isInherited(resource, change.configEntry().name()))
-        .map(
-            change ->
-                Delta.of(
-                    subject,
-                    change.configEntry().name(),
-                    read.setting(resource, change.configEntry().name()).orElse(null),
-                    switch (change.opType()) {
-                      case SET -> change.configEntry().value();
-                      case DELETE -> null;
-                      default -> throw unknown(change.opType().name());
-                    }));
+        .filter(change ->
+            change.opType() != AlterConfigOp.OpType.DELETE
+                || !read.isInherited(resource, change.configEntry().name()))
+        .map(change ->
+            Delta.of(
+                subject,
+                change.configEntry().name(),
+                read.setting(resource, change.configEntry().name()).orElse(null),
+                switch (change.opType()) {
+                  case SET -> change.configEntry().value();
+                  case DELETE -> null;
+                  default -> throw unknown(change.opType().name());
+                }));
   }
 
   /** Returns the only ACL that a filter matches. */

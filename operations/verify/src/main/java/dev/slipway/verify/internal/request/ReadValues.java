@@ -72,11 +72,10 @@ final class ReadValues {
 
     return completed(settings.get(resource))
         .map(config -> config.get(name))
-        .filter(
-            entry ->
-                resource.type() == ConfigResource.Type.BROKER
-                    ? !OF_BROKERS.contains(entry.source())
-                    : !TopicReader.isOwn(entry))
+        .filter(entry ->
+            resource.type() == ConfigResource.Type.BROKER
+                ? !OF_BROKERS.contains(entry.source())
+                : !TopicReader.isOwn(entry))
         .isPresent();
   }
 
@@ -91,11 +90,10 @@ final class ReadValues {
             .filter(topic -> partition.partition() < topic.partitions().size())
             .map(topic -> topic.partitions().get(partition.partition()).replicas().size());
     PartitionReassignment move = moves.get(partition);
-    return described.map(
-        count ->
-            move != null && move.replicas().size() == count
-                ? count - move.removingReplicas().size()
-                : count);
+    return described.map(count ->
+        move != null && move.replicas().size() == count
+            ? count - move.removingReplicas().size()
+            : count);
   }
 
   private static <T> Optional<T> completed(@Nullable KafkaFuture<T> future) {

@@ -117,13 +117,12 @@ public final class Response<T> {
     return lastError
         .get()
         .map(last -> error().orElseThrow().getMessage() + "; last error: " + last)
-        .map(
-            message ->
-                new Response<T>(
-                    null,
-                    is(TimeoutException.class)
-                        ? new TimeoutException(message)
-                        : new org.apache.kafka.common.errors.TimeoutException(message)))
+        .map(message ->
+            new Response<T>(
+                null,
+                is(TimeoutException.class)
+                    ? new TimeoutException(message)
+                    : new org.apache.kafka.common.errors.TimeoutException(message)))
         .orElse(this);
   }
 }

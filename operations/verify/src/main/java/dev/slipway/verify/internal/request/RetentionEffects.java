@@ -38,19 +38,18 @@ final class RetentionEffects {
   List<Delta> of(Map<ConfigResource, Collection<AlterConfigOp>> request) {
     List<Delta> effects = new ArrayList<>();
     Map<String, List<AlterConfigOp>> ofTopics = new HashMap<>();
-    request.forEach(
-        (resource, changes) -> {
-          for (AlterConfigOp change : changes) {
-            String name = change.configEntry().name();
-            if (resource.equals(TopicReader.resource(resource.name()))
-                && Retentions.OF_TOPICS.contains(name)) {
-              ofTopics.computeIfAbsent(resource.name(), first -> new ArrayList<>()).add(change);
-            } else if (resource.type() == ConfigResource.Type.BROKER && resource.isDefault()) {
-              Retentions.settingOf(new Subject.Settings(), name)
-                  .ifPresent(setting -> effects.add(running().ofDefault(setting, value(change))));
-            }
-          }
-        });
+    request.forEach((resource, changes) -> {
+      for (AlterConfigOp change : changes) {
+        String name = change.configEntry().name();
+        if (resource.equals(TopicReader.resource(resource.name()))
+            && Retentions.OF_TOPICS.contains(name)) {
+          ofTopics.computeIfAbsent(resource.name(), first -> new ArrayList<>()).add(change);
+        } else if (resource.type() == ConfigResource.Type.BROKER && resource.isDefault()) {
+          Retentions.settingOf(new Subject.Settings(), name)
+              .ifPresent(setting -> effects.add(running().ofDefault(setting, value(change))));
+        }
+      }
+    });
     if (!ofTopics.isEmpty()) {
       new TopicReader(kafka)
           .settings(
@@ -58,11 +57,10 @@ final class RetentionEffects {
               (topic, response) ->
                   response
                       .unless(UnknownTopicOrPartitionException.class)
-                      .ifPresent(
-                          config ->
-                              ofTopics
-                                  .getOrDefault(topic, List.of())
-                                  .forEach(change -> effects.add(of(topic, config, change)))));
+                      .ifPresent(config ->
+                          ofTopics
+                              .getOrDefault(topic, List.of())
+                              .forEach(change -> effects.add(of(topic, config, change)))));
     }
     return effects;
   }

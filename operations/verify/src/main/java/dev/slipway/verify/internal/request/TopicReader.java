@@ -194,13 +194,12 @@ public record TopicReader(KafkaRequests kafka) {
     Map<TopicPartition, List<Integer>> targets = new HashMap<>();
     kafka
         .await(kafka.admin().listPartitionReassignments().reassignments())
-        .forEach(
-            (partition, move) ->
-                targets.put(
-                    partition,
-                    move.replicas().stream()
-                        .filter(id -> !move.removingReplicas().contains(id))
-                        .toList()));
+        .forEach((partition, move) ->
+            targets.put(
+                partition,
+                move.replicas().stream()
+                    .filter(id -> !move.removingReplicas().contains(id))
+                    .toList()));
     return targets;
   }
 
@@ -209,9 +208,8 @@ public record TopicReader(KafkaRequests kafka) {
       TopicDescription topic, Map<TopicPartition, List<Integer>> moves) {
     IntSummaryStatistics replicas = new IntSummaryStatistics();
     partitions(List.of(topic))
-        .forEach(
-            (key, partition) ->
-                replicas.accept(moves.getOrDefault(key, ids(partition.replicas())).size()));
+        .forEach((key, partition) ->
+            replicas.accept(moves.getOrDefault(key, ids(partition.replicas())).size()));
     return replicas;
   }
 

@@ -85,13 +85,12 @@ public record TopicWriter(KafkaRequests kafka) {
   private List<String> awaitEndOfFormerTopics(Map<String, KafkaFuture<Uuid>> responses) {
     Map<String, Uuid> ids = new HashMap<>();
     // Kafka names no id to a client that may not read the topic's settings.
-    responses.forEach(
-        (topic, id) ->
-            kafka
-                .response(id)
-                .value()
-                .filter(known -> !known.equals(Uuid.ZERO_UUID))
-                .ifPresent(known -> ids.put(topic, known)));
+    responses.forEach((topic, id) ->
+        kafka
+            .response(id)
+            .value()
+            .filter(known -> !known.equals(Uuid.ZERO_UUID))
+            .ifPresent(known -> ids.put(topic, known)));
     if (ids.isEmpty()) {
       return List.of();
     }
@@ -210,10 +209,9 @@ public record TopicWriter(KafkaRequests kafka) {
     requests.forEach(
         (topic, request) -> partitions.addAll(TopicReader.partitions(topic, request.totalCount())));
     awaitNewLeaders(partitions)
-        .ifPresent(
-            error -> {
-              throw KafkaErrors.failure("the leaders of new partitions don't respond", error);
-            });
+        .ifPresent(error -> {
+          throw KafkaErrors.failure("the leaders of new partitions don't respond", error);
+        });
   }
 
   /** Raises the numbers of partitions without waiting for their leaders. */
@@ -359,12 +357,11 @@ public record TopicWriter(KafkaRequests kafka) {
     for (List<String> batch : Batches.of(topics)) {
       kafka
           .responses(requestDeletion(batch))
-          .forEach(
-              (topic, response) -> {
-                if (!response.is(UnknownTopicOrPartitionException.class)) {
-                  response.get("topic " + topic + " can't be deleted");
-                }
-              });
+          .forEach((topic, response) -> {
+            if (!response.is(UnknownTopicOrPartitionException.class)) {
+              response.get("topic " + topic + " can't be deleted");
+            }
+          });
     }
   }
 

@@ -140,9 +140,8 @@ public final class JavaSource {
     for (Field field : value.getClass().getDeclaredFields()) {
       Optional<Method> accessor =
           Stream.of(declared(value).getMethods())
-              .filter(
-                  method ->
-                      method.getName().equals(field.getName()) && method.getParameterCount() == 0)
+              .filter(method ->
+                  method.getName().equals(field.getName()) && method.getParameterCount() == 0)
               .findAny();
       if (accessor.isEmpty()
           || Modifier.isStatic(field.getModifiers())
@@ -153,9 +152,8 @@ public final class JavaSource {
       Object content = read(accessor.get(), value);
       if (content instanceof Map<?, ?> map) {
         new TreeMap<>(map)
-            .forEach(
-                (key, entry) ->
-                    calls.add(singular(name, methods) + arguments(Stream.of(key, entry))));
+            .forEach((key, entry) ->
+                calls.add(singular(name, methods) + arguments(Stream.of(key, entry))));
       } else if (content instanceof List<?> list) {
         list.forEach(item -> calls.add(call(singular(name, methods), item, methods)));
       } else if (content instanceof Optional<?> optional) {
@@ -173,10 +171,8 @@ public final class JavaSource {
   /** Returns the name of the method that adds one element to a list or a map. */
   private static String singular(String name, List<Method> methods) {
     return Stream.of(name.replaceFirst("ies$", "y"), name.replaceFirst("s$", ""))
-        .filter(
-            one ->
-                !one.equals(name)
-                    && methods.stream().anyMatch(method -> method.getName().equals(one)))
+        .filter(one ->
+            !one.equals(name) && methods.stream().anyMatch(method -> method.getName().equals(one)))
         .findFirst()
         .orElse(name);
   }

@@ -30,9 +30,8 @@ public final class Literals {
 
   public static List<String> entries(String method, Map<String, String> entries) {
     return entries.entrySet().stream()
-        .map(
-            entry ->
-                method + "(" + literal(entry.getKey()) + ", " + literal(entry.getValue()) + ")")
+        .map(entry ->
+            method + "(" + literal(entry.getKey()) + ", " + literal(entry.getValue()) + ")")
         .toList();
   }
 }

@@ -35,12 +35,11 @@ final class ProviderKeys implements AutoCloseable {
   private final KeySource source;
   private final AtomicBoolean isPaused = new AtomicBoolean();
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread created = new Thread(task, "slipway-signing-keys");
-            created.setDaemon(true);
-            return created;
-          });
+      Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread created = new Thread(task, "slipway-signing-keys");
+        created.setDaemon(true);
+        return created;
+      });
   private volatile @Nullable JsonWebKeySet keys;
   private volatile @Nullable String text;
 
@@ -89,11 +88,10 @@ final class ProviderKeys implements AutoCloseable {
     }
     try {
       thread
-          .submit(
-              () -> {
-                update();
-                thread.schedule(() -> isPaused.set(false), PAUSE_SECONDS, TimeUnit.SECONDS);
-              })
+          .submit(() -> {
+            update();
+            thread.schedule(() -> isPaused.set(false), PAUSE_SECONDS, TimeUnit.SECONDS);
+          })
           .get(WAIT_SECONDS, TimeUnit.SECONDS);
       return true;
     } catch (ExecutionException | TimeoutException late) {

@@ -24,11 +24,10 @@ class KafkaAdminTest {
         ClusterAdmin admin =
             new KafkaAdmin(KafkaRequests.of(Admin.create(settings(unreachable))))) {
       assertThat(admin.whyNotComplete(1))
-          .hasValueSatisfying(
-              reason ->
-                  assertThat(reason)
-                      .startsWith("requests to the brokers failed: TimeoutException: ")
-                      .contains("Timed out"));
+          .hasValueSatisfying(reason ->
+              assertThat(reason)
+                  .startsWith("requests to the brokers failed: TimeoutException: ")
+                  .contains("Timed out"));
       assertThatThrownBy(admin::controller)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageStartingWith("requests to the brokers failed: TimeoutException: ")

@@ -40,10 +40,8 @@ class KafkaRequestsTest {
         assertThat(sent).containsExactly(List.of("a"));
         assertThat(responses)
             .containsOnlyKeys("a", "b")
-            .allSatisfy(
-                (topic, response) ->
-                    assertThatThrownBy(response::get)
-                        .isInstanceOf(BrokersUnavailableException.class));
+            .allSatisfy((topic, response) ->
+                assertThatThrownBy(response::get).isInstanceOf(BrokersUnavailableException.class));
       }
     }
   }

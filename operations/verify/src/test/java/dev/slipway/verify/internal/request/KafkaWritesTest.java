@@ -222,11 +222,10 @@ class KafkaWritesTest {
             deltas(
                 "alterClientQuotas",
                 Stream.of("user", "client-id")
-                    .map(
-                        type ->
-                            new ClientQuotaAlteration(
-                                new ClientQuotaEntity(Map.of(type, "ann")),
-                                List.of(new ClientQuotaAlteration.Op("a", 1.0))))
+                    .map(type ->
+                        new ClientQuotaAlteration(
+                            new ClientQuotaEntity(Map.of(type, "ann")),
+                            List.of(new ClientQuotaAlteration.Op("a", 1.0))))
                     .toList()))
         .map(delta -> delta.subject().name())
         .containsExactly("User:ann", "{client-id=ann}");

@@ -35,10 +35,8 @@ public final class ServerCatalog {
    */
   public static ServerCatalog of(List<Path> folders) {
     ServerCatalog catalog = new ServerCatalog();
-    folders.forEach(
-        folder ->
-            ServerFolder.read(folder)
-                .forEach(one -> catalog.folders.putIfAbsent(one.version(), one)));
+    folders.forEach(folder ->
+        ServerFolder.read(folder).forEach(one -> catalog.folders.putIfAbsent(one.version(), one)));
     return catalog;
   }
 

@@ -105,10 +105,8 @@ record ServerFolder(String version, List<Path> jars) {
     Path folder = found.folder();
     List<Path> jars =
         found.jars().stream()
-            .filter(
-                jar ->
-                    !UNUSED.matcher(name(jar)).matches()
-                        && !OF_ARTIFACT.matcher(name(jar)).matches())
+            .filter(jar ->
+                !UNUSED.matcher(name(jar)).matches() && !OF_ARTIFACT.matcher(name(jar)).matches())
             .toList();
     Map<String, String> versions = found.versions();
     List<String> servers =
@@ -129,10 +127,8 @@ record ServerFolder(String version, List<Path> jars) {
         REQUIRED.entrySet().stream()
             .filter(jar -> parsed.compareTo(jar.getValue()) >= 0)
             .map(Map.Entry::getKey)
-            .filter(
-                prefix ->
-                    jars.stream()
-                        .noneMatch(jar -> name(jar).matches(Pattern.quote(prefix) + "\\d.*")))
+            .filter(prefix ->
+                jars.stream().noneMatch(jar -> name(jar).matches(Pattern.quote(prefix) + "\\d.*")))
             .sorted()
             .map(prefix -> prefix + "*.jar")
             .toList();

@@ -66,10 +66,8 @@ public final class DiskSpace {
     boolean isFull =
         free < FULL
             || SIGNS.stream()
-                .anyMatch(
-                    sign ->
-                        failure.contains(sign)
-                            || log.stream().anyMatch(line -> line.contains(sign)));
+                .anyMatch(sign ->
+                    failure.contains(sign) || log.stream().anyMatch(line -> line.contains(sign)));
     return isFull
         ? "the disk is full: %s has %d KiB left (expected: at least %s); %s"
             .formatted(folder, free >> 10, NEEDED, failure)

@@ -50,11 +50,10 @@ public final class ClusterProxies implements AutoCloseable {
   private String bound(String listeners) {
     return Pattern.compile("(?<=:)\\d+(?=,|$)")
         .matcher(listeners)
-        .replaceAll(
-            port ->
-                boundPorts
-                    .getOrDefault(Integer.valueOf(port.group()), Integer.valueOf(port.group()))
-                    .toString());
+        .replaceAll(port ->
+            boundPorts
+                .getOrDefault(Integer.valueOf(port.group()), Integer.valueOf(port.group()))
+                .toString());
   }
 
   /**

@@ -110,11 +110,10 @@ public record ChildLaunch(
     builder
         .environment()
         .keySet()
-        .removeIf(
-            variable -> {
-              String upper = variable.toUpperCase(Locale.ROOT);
-              return !INHERITED.contains(upper) && !upper.startsWith("LC_");
-            });
+        .removeIf(variable -> {
+          String upper = variable.toUpperCase(Locale.ROOT);
+          return !INHERITED.contains(upper) && !upper.startsWith("LC_");
+        });
   }
 
   /** Returns the program {@code java} of this JVM's JDK, which child JVMs use too. */

@@ -126,15 +126,14 @@ final class ChildProtocolClient {
   CompletableFuture<@Nullable Void> reset(List<Path> obsolete) {
     int unanswered = pending.size();
     return request("reset", obsolete.stream().map(Path::toString).toArray(String[]::new))
-        .thenRun(
-            () -> {
-              running.clear();
-              if (unanswered > 0) {
-                throw new IllegalStateException(
-                    "The child JVM can't host another cluster, because it has not answered "
-                        + Quantities.count(unanswered, "request"));
-              }
-            });
+        .thenRun(() -> {
+          running.clear();
+          if (unanswered > 0) {
+            throw new IllegalStateException(
+                "The child JVM can't host another cluster, because it has not answered "
+                    + Quantities.count(unanswered, "request"));
+          }
+        });
   }
 
   CompletableFuture<@Nullable Void> request(String command, String... arguments) {
@@ -276,14 +275,13 @@ final class ChildProtocolClient {
 
   private void failPending() {
     String reason = String.valueOf(end);
-    pending.forEach(
-        (number, request) -> {
-          if (pending.remove(number, request)) {
-            request
-                .answer()
-                .completeExceptionally(new NodeFailure(request.subject(), reason, request.log()));
-          }
-        });
+    pending.forEach((number, request) -> {
+      if (pending.remove(number, request)) {
+        request
+            .answer()
+            .completeExceptionally(new NodeFailure(request.subject(), reason, request.log()));
+      }
+    });
   }
 
   private void report(NodeFailure failure) {

@@ -93,17 +93,15 @@ public final class ClassDataArchive {
    */
   private static Stream<String> jars(ServerBundle bundle) {
     return bundle.classPath().stream()
-        .map(
-            jar -> {
-              try {
-                return "%s %d %d"
-                    .formatted(
-                        jar, Files.size(jar), Files.getLastModifiedTime(jar).toMillis() / 1000);
-              } catch (IOException e) {
-                throw new UncheckedIOException(
-                    "The server jar " + jar + " can't be read: " + IoErrorMessage.of(e), e);
-              }
-            });
+        .map(jar -> {
+          try {
+            return "%s %d %d"
+                .formatted(jar, Files.size(jar), Files.getLastModifiedTime(jar).toMillis() / 1000);
+          } catch (IOException e) {
+            throw new UncheckedIOException(
+                "The server jar " + jar + " can't be read: " + IoErrorMessage.of(e), e);
+          }
+        });
   }
 
   private static String key(Stream<String> parts) {
@@ -120,12 +118,10 @@ public final class ClassDataArchive {
       return List.of();
     }
     return find()
-        .map(
-            file ->
-                Stream.concat(
-                        inPlace().stream(),
-                        Stream.of("-Xshare:auto", "-XX:SharedArchiveFile=" + file))
-                    .toList())
+        .map(file ->
+            Stream.concat(
+                    inPlace().stream(), Stream.of("-Xshare:auto", "-XX:SharedArchiveFile=" + file))
+                .toList())
         .orElse(List.of());
   }
 

@@ -43,14 +43,11 @@ public record ReplicaList(List<PartitionReplicas> partitions, Set<String> withOw
   /** Writes three fields for each partition: topic, number, and brokers. */
   static List<String> fields(List<PartitionReplicas> partitions) {
     return partitions.stream()
-        .flatMap(
-            partition ->
-                Stream.of(
-                    partition.topic(),
-                    Integer.toString(partition.partition()),
-                    partition.brokers().stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(","))))
+        .flatMap(partition ->
+            Stream.of(
+                partition.topic(),
+                Integer.toString(partition.partition()),
+                partition.brokers().stream().map(String::valueOf).collect(Collectors.joining(","))))
         .toList();
   }
 }

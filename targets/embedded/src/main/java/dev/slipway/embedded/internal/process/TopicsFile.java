@@ -25,11 +25,10 @@ public final class TopicsFile {
       fields.add(Integer.toString(topic.partitions()));
       fields.add(Integer.toString(topic.replicas()));
       new TreeMap<>(topic.settings())
-          .forEach(
-              (name, value) -> {
-                fields.add(name);
-                fields.add(value);
-              });
+          .forEach((name, value) -> {
+            fields.add(name);
+            fields.add(value);
+          });
       lines.add(ProtocolLine.of(fields.toArray(String[]::new)));
     }
     Files.write(file, lines);

@@ -175,12 +175,11 @@ class ServerBundleTest {
 
   @Test
   void namesTheMissingArtifact(@TempDir Path cache) {
-    assertThatThrownBy(
-            () ->
-                ServerBundle.unpack(
-                    ClassLoader.getPlatformClassLoader(),
-                    KafkaSpec.DEFAULT_VERSION,
-                    Optional.of(cache)))
+    assertThatThrownBy(() ->
+            ServerBundle.unpack(
+                ClassLoader.getPlatformClassLoader(),
+                KafkaSpec.DEFAULT_VERSION,
+                Optional.of(cache)))
         .hasMessageContaining("dev.slipway:slipway-kafka-server-3.9");
   }
 
@@ -263,10 +262,9 @@ class ServerBundleTest {
 
     assertThat(bundle.classPath())
         .isNotEmpty()
-        .allSatisfy(
-            jar ->
-                assertThat(Files.getPosixFilePermissions(jar))
-                    .isEqualTo(Files.getPosixFilePermissions(plain)));
+        .allSatisfy(jar ->
+            assertThat(Files.getPosixFilePermissions(jar))
+                .isEqualTo(Files.getPosixFilePermissions(plain)));
   }
 
   @Test
@@ -274,13 +272,9 @@ class ServerBundleTest {
     Path file = Files.writeString(temp.resolve("file"), "x");
     UserTempFolder fallback = UserTempFolder.in(temp.resolve("missing"), "tester");
 
-    assertThatThrownBy(
-            () ->
-                ServerBundle.unpack(
-                    LOADER,
-                    KafkaSpec.DEFAULT_VERSION,
-                    Optional.of(file.resolve("cache")),
-                    fallback))
+    assertThatThrownBy(() ->
+            ServerBundle.unpack(
+                LOADER, KafkaSpec.DEFAULT_VERSION, Optional.of(file.resolve("cache")), fallback))
         .hasMessageContaining(fallback.path() + ": does not exist")
         .hasMessageContaining(file.resolve("cache").toString())
         .hasMessageContaining("cacheIn(...)");

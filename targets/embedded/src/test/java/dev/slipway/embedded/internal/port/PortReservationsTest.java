@@ -58,14 +58,13 @@ class PortReservationsTest {
       }
       List<Callable<List<Integer>>> tasks = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        tasks.add(
-            () -> {
-              List<Integer> reserved = new ArrayList<>();
-              for (int n = 0; n < each; n++) {
-                reserved.add(ports.any());
-              }
-              return reserved;
-            });
+        tasks.add(() -> {
+          List<Integer> reserved = new ArrayList<>();
+          for (int n = 0; n < each; n++) {
+            reserved.add(ports.any());
+          }
+          return reserved;
+        });
       }
       List<Integer> all = new ArrayList<>();
       for (Future<List<Integer>> reserved : threads.invokeAll(tasks)) {

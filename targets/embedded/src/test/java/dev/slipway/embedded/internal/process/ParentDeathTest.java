@@ -119,13 +119,12 @@ class ParentDeathTest {
   }
 
   private static void awaitEmpty(Path folder) throws Exception {
-    Until.met(
-        () -> {
-          try (Stream<Path> left = Files.list(folder)) {
-            return left.findAny().isEmpty();
-          } catch (IOException e) {
-            return false;
-          }
-        });
+    Until.met(() -> {
+      try (Stream<Path> left = Files.list(folder)) {
+        return left.findAny().isEmpty();
+      } catch (IOException e) {
+        return false;
+      }
+    });
   }
 }

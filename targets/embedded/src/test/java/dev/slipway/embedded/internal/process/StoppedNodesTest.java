@@ -85,10 +85,9 @@ class StoppedNodesTest {
   void stopsANodeThatIsStarting(@TempDir Path temp) throws Exception {
     try (TestCluster cluster = TestCluster.prepare(temp, TestCluster.Layout.ONE_JVM, 1, 1)) {
       Future<?> start = cluster.start("kafka-0");
-      Until.met(
-          () ->
-              Files.exists(cluster.log("kafka-0"))
-                  && Files.readString(cluster.log("kafka-0")).contains("Waiting until connected"));
+      Until.met(() ->
+          Files.exists(cluster.log("kafka-0"))
+              && Files.readString(cluster.log("kafka-0")).contains("Waiting until connected"));
 
       cluster.stop("kafka-0");
 

@@ -114,7 +114,8 @@ public final class TestCluster implements AutoCloseable {
         maxClientCnxns=0
         admin.enableServer=false
         4lw.commands.whitelist=srvr
-        %s"""
+        %s\
+        """
             .formatted(asSetting(data), clientPort(id), ensemble));
   }
 
@@ -137,7 +138,8 @@ public final class TestCluster implements AutoCloseable {
         log.cleaner.dedupe.buffer.size=2097152
         group.initial.rebalance.delay.ms=0
         metrics.jmx.exclude=.*
-        %s"""
+        %s\
+        """
             .formatted(
                 index,
                 clientPort(id),
@@ -154,11 +156,10 @@ public final class TestCluster implements AutoCloseable {
   private static String asSetting(Path path) {
     return path.toString()
         .chars()
-        .mapToObj(
-            letter ->
-                letter == '\\' || letter > '~'
-                    ? "\\u%04x".formatted(letter)
-                    : Character.toString(letter))
+        .mapToObj(letter ->
+            letter == '\\' || letter > '~'
+                ? "\\u%04x".formatted(letter)
+                : Character.toString(letter))
         .collect(Collectors.joining());
   }
 

@@ -29,9 +29,8 @@ class SpecHashTest {
   void isEqualForEqualValues() {
     ClusterSpec spec =
         builder()
-            .kafka(
-                kafka ->
-                    kafka.brokers(3).setting("a", "1").setting("b", "2").topic("orders", t -> {}))
+            .kafka(kafka ->
+                kafka.brokers(3).setting("a", "1").setting("b", "2").topic("orders", t -> {}))
             .build();
     ClusterSpec otherOrder =
         builder()

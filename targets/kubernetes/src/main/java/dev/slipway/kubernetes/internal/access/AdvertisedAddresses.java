@@ -101,13 +101,12 @@ final class AdvertisedAddresses {
     }
     return advertised
         .whenKnown()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "The port of listener "
-                        + listener.name()
-                        + " is not known yet ("
-                        + advertised
-                        + ").\n  fix: call deploy(...) or attach(...), which read the port from the Service"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "The port of listener "
+                    + listener.name()
+                    + " is not known yet ("
+                    + advertised
+                    + ").\n  fix: call deploy(...) or attach(...), which read the port from the Service"));
   }
 }

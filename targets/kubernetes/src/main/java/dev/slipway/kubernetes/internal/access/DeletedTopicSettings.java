@@ -71,11 +71,10 @@ public record DeletedTopicSettings(KubernetesAccess access) {
           access
               .admission()
               .undoing(
-                  Acceptance.changing(
-                      delta ->
-                          settings
-                              .getOrDefault(delta.subject().name(), Set.of())
-                              .contains(delta.path())))
+                  Acceptance.changing(delta ->
+                      settings
+                          .getOrDefault(delta.subject().name(), Set.of())
+                          .contains(delta.path())))
               .admin(admin)
               .resetTopicSettings(settings, RESPONSE);
         }

@@ -62,19 +62,16 @@ final class ExposedPortAddresses {
       int port =
           podPort
               .dialled()
-              .orElseGet(
-                  () ->
-                      service(podPort).stream()
-                          .flatMap(service -> FactsReader.nodePorts(service).stream())
-                          .findFirst()
-                          .orElse(0));
+              .orElseGet(() ->
+                  service(podPort).stream()
+                      .flatMap(service -> FactsReader.nodePorts(service).stream())
+                      .findFirst()
+                      .orElse(0));
       return new Endpoint(
           given
               .or(() -> kubernetesNode(podPort))
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "no pod with the exposed port runs on a Kubernetes node yet")),
+              .orElseThrow(() ->
+                  new IOException("no pod with the exposed port runs on a Kubernetes node yet")),
           port);
     }
     if (given.isEmpty() && exposedPort.needs().hasServices(ServiceType.LOAD_BALANCER)) {
@@ -82,10 +79,9 @@ final class ExposedPortAddresses {
           service(podPort).stream()
               .flatMap(service -> FactsReader.loadBalancerAddresses(service).stream())
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "Service " + podPort.service().orElse("") + " has no address yet")),
+              .orElseThrow(() ->
+                  new IOException(
+                      "Service " + podPort.service().orElse("") + " has no address yet")),
           podPort.dialled().orElseThrow());
     }
     if (given.isEmpty() && exposedPort.needs().hasServices(ServiceType.CLUSTER_IP)) {
@@ -114,10 +110,9 @@ final class ExposedPortAddresses {
   private Optional<String> kubernetesNodeOf(String pod) {
     return Optional.ofNullable(client.pods().inNamespace(namespace).withName(pod).get())
         .filter(running -> running.getStatus() != null && running.getStatus().getHostIP() != null)
-        .map(
-            running ->
-                addressOf(running.getSpec().getNodeName())
-                    .orElseGet(() -> running.getStatus().getHostIP()));
+        .map(running ->
+            addressOf(running.getSpec().getNodeName())
+                .orElseGet(() -> running.getStatus().getHostIP()));
   }
 
   /**

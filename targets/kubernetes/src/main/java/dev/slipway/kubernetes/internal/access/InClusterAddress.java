@@ -37,10 +37,9 @@ record InClusterAddress(String namespace, PodPort target) {
       if (service != null) {
         Optional<InClusterAddress> found =
             pods(client, name, service)
-                .flatMap(
-                    pod ->
-                        port(service, address.port(), pod).stream()
-                            .mapToObj(port -> new PodPort(pod.getMetadata().getName(), port)))
+                .flatMap(pod ->
+                    port(service, address.port(), pod).stream()
+                        .mapToObj(port -> new PodPort(pod.getMetadata().getName(), port)))
                 .findFirst()
                 .map(target -> new InClusterAddress(name.namespace(), target));
         if (found.isPresent()) {
@@ -63,11 +62,10 @@ record InClusterAddress(String namespace, PodPort target) {
         .list()
         .getItems()
         .stream()
-        .filter(
-            pod ->
-                name.pod()
-                    .map(pod.getMetadata().getName()::equals)
-                    .orElseGet(() -> Readiness.isPodReady(pod)));
+        .filter(pod ->
+            name.pod()
+                .map(pod.getMetadata().getName()::equals)
+                .orElseGet(() -> Readiness.isPodReady(pod)));
   }
 
   /**

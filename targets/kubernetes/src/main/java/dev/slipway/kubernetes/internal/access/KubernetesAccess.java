@@ -170,10 +170,9 @@ public final class KubernetesAccess
         .filter(planned -> planned.name().equals(user))
         .findFirst()
         .flatMap(UserPlan::serviceAccount)
-        .map(
-            account ->
-                new ServiceAccountTokens(target.client())
-                    .request(account, SecurityPlan.audience(plan.spec())))
+        .map(account ->
+            new ServiceAccountTokens(target.client())
+                .request(account, SecurityPlan.audience(plan.spec())))
         .map(token -> stored.with(Map.of(user + Credentials.TOKEN, token)))
         .orElse(stored);
   }
@@ -201,11 +200,10 @@ public final class KubernetesAccess
     return plan.nodes().stream()
         .filter(node -> !(node instanceof ServerPlan) && node.id() == voter.id())
         .findFirst()
-        .map(
-            node ->
-                forwarded.open(
-                    new PodPort(node.name(), voter.door().port()),
-                    PodNames.namespace(plan, NodeRole.BROKER)));
+        .map(node ->
+            forwarded.open(
+                new PodPort(node.name(), voter.door().port()),
+                PodNames.namespace(plan, NodeRole.BROKER)));
   }
 
   /**
@@ -291,11 +289,9 @@ public final class KubernetesAccess
           .stream()
           .filter(PodHealth::isReady)
           .findFirst()
-          .map(
-              pod ->
-                  forwarded.open(
-                      new PodPort(pod.getMetadata().getName(), workload.port().number()),
-                      namespace));
+          .map(pod ->
+              forwarded.open(
+                  new PodPort(pod.getMetadata().getName(), workload.port().number()), namespace));
     } catch (KubernetesClientException e) {
       throw new IOException(
           "the pod of " + workload.name() + " can't be looked up: " + e.getMessage(), e);
@@ -411,11 +407,10 @@ public final class KubernetesAccess
           open(listener, ports);
         } catch (PortsInUseException e) {
           e.ports()
-              .forEach(
-                  port ->
-                      taken.add(
-                          ForwardedPorts.taken(
-                              "listeners[" + listener.name() + "].exposure.from", port)));
+              .forEach(port ->
+                  taken.add(
+                      ForwardedPorts.taken(
+                          "listeners[" + listener.name() + "].exposure.from", port)));
         }
       }
     }

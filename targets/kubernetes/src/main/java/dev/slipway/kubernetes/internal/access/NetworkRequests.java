@@ -69,10 +69,9 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
       return FourLetterWord.status(
           access
               .server(server)
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "ZooKeeper server " + server + " can't be reached from this computer")),
+              .orElseThrow(() ->
+                  new IOException(
+                      "ZooKeeper server " + server + " can't be reached from this computer")),
           limit);
     } catch (IOException e) {
       throw access.forwardingError().isEmpty()
@@ -125,9 +124,8 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
             access.broker(broker, listener),
             access.as(MutualTls.ADMIN, listener),
             Duration.ofSeconds(30))) {
-      new ReplicaLogClient(
-              (key, version, body) ->
-                  client.request(key, version, out -> out.write(body)).readAllBytes())
+      new ReplicaLogClient((key, version, body) ->
+          client.request(key, version, out -> out.write(body)).readAllBytes())
           .readEnds(
               named.keySet(),
               (name, end) ->

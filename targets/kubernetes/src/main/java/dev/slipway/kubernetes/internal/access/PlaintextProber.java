@@ -73,9 +73,8 @@ public final class PlaintextProber {
     List<Plaintext> results = new ArrayList<>();
     ports.stream()
         .filter(probed -> probed.address().isEmpty())
-        .forEach(
-            probed ->
-                results.add(probed.met(Met.UNKNOWN, "the pod with this port has no IP address")));
+        .forEach(probed ->
+            results.add(probed.met(Met.UNKNOWN, "the pod with this port has no IP address")));
     List<ProbedPort> reachable =
         ports.stream().filter(probed -> !probed.address().isEmpty()).toList();
     if (!reachable.isEmpty()) {
@@ -160,11 +159,10 @@ public final class PlaintextProber {
             : workload.ports().get(0);
     boolean isExposed =
         plan.traffic().stream()
-            .anyMatch(
-                edge ->
-                    edge.from() instanceof Party.Outsiders
-                        && edge.to().equals(workload.party())
-                        && edge.port() == port.number());
+            .anyMatch(edge ->
+                edge.from() instanceof Party.Outsiders
+                    && edge.to().equals(workload.party())
+                    && edge.port() == port.number());
     return isExposed ? List.of() : List.of(port);
   }
 

@@ -76,10 +76,9 @@ public final class EnvironmentReader {
       Map<String, ExposureSpec> exposures = target.providers().exposureWords();
       ClusterObjects objects = new ServedObjects(target.client());
       Map<String, WaysIn.Way> checked = new HashMap<>();
-      exposures.forEach(
-          (expression, exposure) ->
-              check(target.providers().of(exposure), expression, exposure, objects)
-                  .ifPresent(result -> checked.put(expression, result)));
+      exposures.forEach((expression, exposure) ->
+          check(target.providers().of(exposure), expression, exposure, objects)
+              .ifPresent(result -> checked.put(expression, result)));
       return new ExposureAdvisor(spec, site).exposures(exposures, checked);
     }
   }
@@ -114,25 +113,22 @@ public final class EnvironmentReader {
   }
 
   private Visible<String> podSecurity(String namespace) {
-    return Visible.of(
-        () ->
-            Optional.ofNullable(client.namespaces().withName(namespace).get())
-                .flatMap(FactsReader::podSecurity)
-                .orElse(null));
+    return Visible.of(() ->
+        Optional.ofNullable(client.namespaces().withName(namespace).get())
+            .flatMap(FactsReader::podSecurity)
+            .orElse(null));
   }
 
   private Visible<LoadBalancerStatus> balancer() {
-    return Visible.of(
-        () ->
-            LoadBalancerStatus.mostSpecific(
-                    PagedList.of(
-                        client.services().inAnyNamespace(),
-                        page ->
-                            page.stream()
-                                .filter(
-                                    service -> "LoadBalancer".equals(service.getSpec().getType()))
-                                .toList()))
-                .orElse(null));
+    return Visible.of(() ->
+        LoadBalancerStatus.mostSpecific(
+                PagedList.of(
+                    client.services().inAnyNamespace(),
+                    page ->
+                        page.stream()
+                            .filter(service -> "LoadBalancer".equals(service.getSpec().getType()))
+                            .toList()))
+            .orElse(null));
   }
 
   private Optional<String> installed() {
@@ -152,13 +148,11 @@ public final class EnvironmentReader {
             .distinct()
             .toList();
     List<Supplier<Optional<String>>> attempts = new ArrayList<>();
-    addresses.forEach(
-        address ->
-            attempts.add(() -> Optional.of(address).filter(EnvironmentReader::isReachableNode)));
-    balancer.ifPresent(
-        one ->
-            attempts.add(
-                () -> one.address().filter(address -> connect(address, one.port()).isEmpty())));
+    addresses.forEach(address ->
+        attempts.add(() -> Optional.of(address).filter(EnvironmentReader::isReachableNode)));
+    balancer.ifPresent(one ->
+        attempts.add(
+            () -> one.address().filter(address -> connect(address, one.port()).isEmpty())));
     return requests.atOnce(attempts).stream().flatMap(Optional::stream).collect(Collectors.toSet());
   }
 

@@ -61,9 +61,8 @@ final class ExposureAdvisor {
   /** Returns a cluster with the same brokers that has one listener for each exposure. */
   private ClusterSpec exposedBy(Map<String, ExposureSpec> exposures) {
     ClusterSpec.Builder all = ClusterSpec.builder().quorum(spec.quorum()).kafka(spec.kafka());
-    exposures.forEach(
-        (word, exposure) ->
-            all.listener(ListenerSpec.builder().name(word).exposure(exposure).build()));
+    exposures.forEach((word, exposure) ->
+        all.listener(ListenerSpec.builder().name(word).exposure(exposure).build()));
     return all.build();
   }
 
@@ -160,11 +159,9 @@ final class ExposureAdvisor {
             uncertain("no Service with an assigned address was found", balancers());
         case KIND, UNKNOWN ->
             site.installed()
-                .map(
-                    name ->
-                        uncertain(
-                            name + " is installed, but no Service that uses it was found",
-                            balancers()))
+                .map(name ->
+                    uncertain(
+                        name + " is installed, but no Service that uses it was found", balancers()))
                 .orElseGet(this::unknownBalancer);
       };
     }
@@ -253,10 +250,9 @@ final class ExposureAdvisor {
       long fit =
           site.kubernetesNodes().value().stream()
               .flatMap(List::stream)
-              .filter(
-                  node ->
-                      node.bears(labels)
-                          && NodeSelection.matches(spec.kafka().placement(), node.labels()))
+              .filter(node ->
+                  node.bears(labels)
+                      && NodeSelection.matches(spec.kafka().placement(), node.labels()))
               .filter(node -> node.admits(spec.kafka().placement().tolerations()))
               .count();
       String seen =
@@ -281,11 +277,10 @@ final class ExposureAdvisor {
       return site.podSecurity()
           .value()
           .filter(level -> !level.equals("privileged"))
-          .map(
-              level ->
-                  notHere(
-                      namespace + " enforces " + level + ", which forbids host ports",
-                      "use sharedNodePort(), which needs no host port"))
+          .map(level ->
+              notHere(
+                  namespace + " enforces " + level + ", which forbids host ports",
+                  "use sharedNodePort(), which needs no host port"))
           .orElseGet(() -> works(namespace + " allows host ports"));
     }
 

@@ -20,12 +20,9 @@ record ServedObjects(KubernetesClient client) implements ClusterObjects {
 
   @Override
   public Optional<List<GenericKubernetesResource>> list(ServedKind kind) {
-    return Visible.of(
-            () ->
-                PagedList.of(
-                    client
-                        .genericKubernetesResources(kind.apiVersion(), kind.kind())
-                        .inAnyNamespace()))
+    return Visible.of(() ->
+            PagedList.of(
+                client.genericKubernetesResources(kind.apiVersion(), kind.kind()).inAnyNamespace()))
         .value();
   }
 }

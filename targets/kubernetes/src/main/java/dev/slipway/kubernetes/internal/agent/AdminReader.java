@@ -93,21 +93,18 @@ final class AdminReader implements AutoCloseable {
                   .collect(Collectors.toList()))
           .all()
           .get()
-          .forEach(
-              (topic, settings) -> {
-                if (settings.get(UNCLEAN) != null
-                    && "false".equals(settings.get(UNCLEAN).value())) {
-                  onlyClean.add(topic.name());
-                }
-              });
+          .forEach((topic, settings) -> {
+            if (settings.get(UNCLEAN) != null && "false".equals(settings.get(UNCLEAN).value())) {
+              onlyClean.add(topic.name());
+            }
+          });
     } catch (ExecutionException | InterruptedException e) {
       throw failure(e);
     }
     return partitions.stream()
-        .map(
-            one ->
-                one.withElection(
-                    lastLeaders.getOrDefault(one.name, List.of()), !onlyClean.contains(one.topic)))
+        .map(one ->
+            one.withElection(
+                lastLeaders.getOrDefault(one.name, List.of()), !onlyClean.contains(one.topic)))
         .collect(Collectors.toList());
   }
 

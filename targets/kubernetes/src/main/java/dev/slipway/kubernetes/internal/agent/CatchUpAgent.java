@@ -253,14 +253,13 @@ public final class CatchUpAgent {
     String prefix =
         "listener.name." + setting("inter.broker.listener.name").toLowerCase(Locale.ROOT) + ".";
     Map<String, Object> client = new HashMap<>();
-    settings.forEach(
-        (key, value) -> {
-          if (key.startsWith(prefix + "ssl.")) {
-            client.put(key.substring(prefix.length()), value);
-          } else if (key.startsWith("ssl.") || key.startsWith("config.providers")) {
-            client.putIfAbsent(key, value);
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (key.startsWith(prefix + "ssl.")) {
+        client.put(key.substring(prefix.length()), value);
+      } else if (key.startsWith("ssl.") || key.startsWith("config.providers")) {
+        client.putIfAbsent(key, value);
+      }
+    });
     String protocol =
         ofListener(setting("inter.broker.listener.name"), "listener.security.protocol.map");
     client.put("security.protocol", protocol);
@@ -368,12 +367,11 @@ public final class CatchUpAgent {
               new ListPartitionReassignmentsOptions().timeoutMs((int) LONGEST_PAUSE_MILLIS))
           .reassignments()
           .get()
-          .forEach(
-              (partition, move) -> {
-                if (move.addingReplicas().contains(broker)) {
-                  behind.remove(partition);
-                }
-              });
+          .forEach((partition, move) -> {
+            if (move.addingReplicas().contains(broker)) {
+              behind.remove(partition);
+            }
+          });
     } catch (ExecutionException e) {
       System.out.println("WARN Reassignments can't be listed: " + e.getCause());
     }

@@ -95,11 +95,10 @@ public final class Applier {
     Map<String, Optional<HasMetadata>> namespaces = new HashMap<>();
     objects.stream()
         .filter(Namespace.class::isInstance)
-        .forEach(
-            namespace ->
-                namespaces.put(
-                    namespace.getMetadata().getName(),
-                    RequestExecutor.withRetries(() -> find(namespace, observed))));
+        .forEach(namespace ->
+            namespaces.put(
+                namespace.getMetadata().getName(),
+                RequestExecutor.withRetries(() -> find(namespace, observed))));
     List<Optional<HasMetadata>> there =
         requests.atOnce(
             objects.stream()
@@ -364,10 +363,9 @@ public final class Applier {
             .filter(other -> other instanceof Service && other != object)
             .map(other -> (Service) client.resource(other).get())
             .filter(Objects::nonNull)
-            .anyMatch(
-                there ->
-                    !Collections.disjoint(
-                        FactsReader.nodePorts(there), FactsReader.nodePorts(service)));
+            .anyMatch(there ->
+                !Collections.disjoint(
+                    FactsReader.nodePorts(there), FactsReader.nodePorts(service)));
   }
 
   /**
@@ -425,20 +423,18 @@ public final class Applier {
                 Collectors.groupingBy(
                     name -> name.getMetadata().getNamespace(), TreeMap::new, Collectors.toList()));
     Map<HasMetadata, String> without = new LinkedHashMap<>();
-    names.forEach(
-        (namespace, its) -> {
-          if (!isMade(namespace, objects) && isMissing(its.get(0))) {
-            its.forEach(name -> without.put(name, "namespace " + namespace + " does not exist"));
-          }
-        });
+    names.forEach((namespace, its) -> {
+      if (!isMade(namespace, objects) && isMissing(its.get(0))) {
+        its.forEach(name -> without.put(name, "namespace " + namespace + " does not exist"));
+      }
+    });
     return without;
   }
 
   private static boolean isMade(String namespace, Collection<HasMetadata> objects) {
     return objects.stream()
-        .anyMatch(
-            object ->
-                object instanceof Namespace && object.getMetadata().getName().equals(namespace));
+        .anyMatch(object ->
+            object instanceof Namespace && object.getMetadata().getName().equals(namespace));
   }
 
   /**

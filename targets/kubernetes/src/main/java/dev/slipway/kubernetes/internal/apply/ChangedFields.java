@@ -98,11 +98,8 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
     return fields(wanted, there).stream()
         .filter(field -> field.path().startsWith("spec", "template"))
         .map(ChangedFields::ofPods)
-        .map(
-            field ->
-                field.path().startsWith("spec", "template")
-                    ? field.at(field.path().skip(2))
-                    : field)
+        .map(field ->
+            field.path().startsWith("spec", "template") ? field.at(field.path().skip(2)) : field)
         .toList();
   }
 
@@ -115,12 +112,11 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
     Map<FieldPath, Value> before = JsonLeaves.byPath(JsonTrees.of(there, serialization));
     FieldPath container = FieldPath.of("containers").element(wanted.getName());
     return JsonLeaves.changes(before, after).stream()
-        .filter(
-            field ->
-                Set.of("image", "resources", "env").contains(field.path().name(0))
-                    && field.after().isPresent()
-                    && !isDerived(field.path())
-                    && !isSameQuantity(field))
+        .filter(field ->
+            Set.of("image", "resources", "env").contains(field.path().name(0))
+                && field.after().isPresent()
+                && !isDerived(field.path())
+                && !isSameQuantity(field))
         .map(field -> ofPods(field.at(container.resolve(field.path()))))
         .toList();
   }
@@ -134,16 +130,12 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
     // A field that the manifest lacks is removed only if Slipway has set it.
     Set<FieldPath> own =
         there.getMetadata().getManagedFields().stream()
-            .filter(
-                entry ->
-                    Ownership.FIELD_MANAGER.equals(entry.getManager())
-                        && entry.getFieldsV1() != null)
-            .flatMap(
-                entry ->
-                    JsonLeaves.byPath(
-                        owned(existing, JsonTrees.of(entry.getFieldsV1(), serialization)))
-                        .keySet()
-                        .stream())
+            .filter(entry ->
+                Ownership.FIELD_MANAGER.equals(entry.getManager()) && entry.getFieldsV1() != null)
+            .flatMap(entry ->
+                JsonLeaves.byPath(owned(existing, JsonTrees.of(entry.getFieldsV1(), serialization)))
+                    .keySet()
+                    .stream())
             .collect(Collectors.toSet());
     before.keySet().removeIf(path -> !after.containsKey(path) && !own.contains(path));
     Optional<Map<FieldPath, Value>> result =
@@ -153,10 +145,9 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
             .map(object -> JsonLeaves.byPath(JsonTrees.of(object, serialization)));
     return JsonLeaves.changes(before, after).stream()
         .filter(field -> !isDerived(field.path()) && !isSameQuantity(field))
-        .filter(
-            field ->
-                result.isEmpty()
-                    || !field.before().equals(Optional.ofNullable(result.get().get(field.path()))))
+        .filter(field ->
+            result.isEmpty()
+                || !field.before().equals(Optional.ofNullable(result.get().get(field.path()))))
         .toList();
   }
 
@@ -265,18 +256,15 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
       ObjectNode part = JsonNodeFactory.instance.objectNode();
       value.properties().stream()
           .filter(field -> fields.has("f:" + field.getKey()))
-          .forEach(
-              field ->
-                  part.set(
-                      field.getKey(), owned(field.getValue(), fields.get("f:" + field.getKey()))));
+          .forEach(field ->
+              part.set(field.getKey(), owned(field.getValue(), fields.get("f:" + field.getKey()))));
       return part;
     }
     ArrayNode part = JsonNodeFactory.instance.arrayNode();
-    value.forEach(
-        element ->
-            fields.properties().stream()
-                .filter(field -> identifies(field.getKey(), element))
-                .forEach(field -> part.add(owned(element, field.getValue()))));
+    value.forEach(element ->
+        fields.properties().stream()
+            .filter(field -> identifies(field.getKey(), element))
+            .forEach(field -> part.add(owned(element, field.getValue()))));
     return part;
   }
 

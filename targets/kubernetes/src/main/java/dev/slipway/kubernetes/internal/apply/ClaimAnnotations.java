@@ -26,39 +26,33 @@ public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable 
   /** Compares the claims with their templates. */
   public static ClaimAnnotations of(Stream<StatefulSet> wanted, ExistingObjects observed) {
     Map<PersistentVolumeClaim, Map<String, @Nullable String>> patches = new LinkedHashMap<>();
-    wanted.forEach(
-        set -> {
-          for (PersistentVolumeClaim template : VolumeExpansion.templates(set.getSpec())) {
-            Map<String, @Nullable String> values = new TreeMap<>();
-            observed.like(set).stream()
-                .flatMap(
-                    there -> VolumeExpansion.templates(((StatefulSet) there).getSpec()).stream())
-                .filter(
-                    former ->
-                        former.getMetadata().getName().equals(template.getMetadata().getName()))
-                .forEach(former -> ofUser(former).keySet().forEach(key -> values.put(key, null)));
-            // An interrupted move may have left it in the template. On a claim, it belongs to
-            // Kubernetes.
-            values.remove(ClaimTemplates.SELECTED_NODE);
-            values.putAll(ofUser(template));
-            observed
-                .all(PersistentVolumeClaim.class)
-                .filter(claim -> VolumeExpansion.ordinal(set, template, claim).isPresent())
-                .forEach(
-                    claim -> {
-                      Map<String, String> present = ofUser(claim);
-                      Map<String, @Nullable String> patch = new TreeMap<>(values);
-                      patch
-                          .entrySet()
-                          .removeIf(
-                              entry ->
-                                  Objects.equals(present.get(entry.getKey()), entry.getValue()));
-                      if (!patch.isEmpty()) {
-                        patches.put(claim, patch);
-                      }
-                    });
-          }
-        });
+    wanted.forEach(set -> {
+      for (PersistentVolumeClaim template : VolumeExpansion.templates(set.getSpec())) {
+        Map<String, @Nullable String> values = new TreeMap<>();
+        observed.like(set).stream()
+            .flatMap(there -> VolumeExpansion.templates(((StatefulSet) there).getSpec()).stream())
+            .filter(
+                former -> former.getMetadata().getName().equals(template.getMetadata().getName()))
+            .forEach(former -> ofUser(former).keySet().forEach(key -> values.put(key, null)));
+        // An interrupted move may have left it in the template. On a claim, it belongs to
+        // Kubernetes.
+        values.remove(ClaimTemplates.SELECTED_NODE);
+        values.putAll(ofUser(template));
+        observed
+            .all(PersistentVolumeClaim.class)
+            .filter(claim -> VolumeExpansion.ordinal(set, template, claim).isPresent())
+            .forEach(claim -> {
+              Map<String, String> present = ofUser(claim);
+              Map<String, @Nullable String> patch = new TreeMap<>(values);
+              patch
+                  .entrySet()
+                  .removeIf(entry -> Objects.equals(present.get(entry.getKey()), entry.getValue()));
+              if (!patch.isEmpty()) {
+                patches.put(claim, patch);
+              }
+            });
+      }
+    });
     return new ClaimAnnotations(patches);
   }
 
@@ -74,29 +68,22 @@ public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable 
   /** Returns one change for each claim. */
   public List<ChangeItem> changes() {
     return patches.entrySet().stream()
-        .map(
-            patch ->
-                ChangeItem.of(
-                    Action.PATCH,
-                    patch.getKey(),
-                    ChangeReason.OTHER_ANNOTATIONS.of(
-                        String.join(", ", patch.getValue().keySet()))))
+        .map(patch ->
+            ChangeItem.of(
+                Action.PATCH,
+                patch.getKey(),
+                ChangeReason.OTHER_ANNOTATIONS.of(String.join(", ", patch.getValue().keySet()))))
         .toList();
   }
 
   /** Returns the permissions that the changes need. */
   public List<Permission> permissions() {
     return patches.keySet().stream()
-        .flatMap(
-            claim ->
-                Stream.of("get", "patch")
-                    .map(
-                        verb ->
-                            new Permission(
-                                verb,
-                                "",
-                                "persistentvolumeclaims",
-                                claim.getMetadata().getNamespace())))
+        .flatMap(claim ->
+            Stream.of("get", "patch")
+                .map(verb ->
+                    new Permission(
+                        verb, "", "persistentvolumeclaims", claim.getMetadata().getNamespace())))
         .toList();
   }
 

@@ -21,16 +21,15 @@ final class ExpansionCheck {
   static void requireAccepted(
       String cluster, Map<PersistentVolumeClaim, KubernetesClientException> failures) {
     List<String> refused = new ArrayList<>();
-    failures.forEach(
-        (claim, failure) -> {
-          if (ApiServerError.isOfDryRun(failure)) {
-            return;
-          }
-          if (!REFUSALS.contains(failure.getCode()) || ApiServerError.isForbidden(failure)) {
-            throw ApiServerError.of("patch", claim, failure);
-          }
-          refused.add(Ownership.named(claim) + ": " + ApiServerError.reason(failure));
-        });
+    failures.forEach((claim, failure) -> {
+      if (ApiServerError.isOfDryRun(failure)) {
+        return;
+      }
+      if (!REFUSALS.contains(failure.getCode()) || ApiServerError.isForbidden(failure)) {
+        throw ApiServerError.of("patch", claim, failure);
+      }
+      refused.add(Ownership.named(claim) + ": " + ApiServerError.reason(failure));
+    });
     Findings.requireNone(
         FailureCode.UNSUPPORTED_CHANGE,
         "Cluster '" + cluster + "': volumes can't be expanded",

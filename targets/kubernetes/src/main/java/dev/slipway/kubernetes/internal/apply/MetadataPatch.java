@@ -111,25 +111,20 @@ record MetadataPatch(
   ChangeItem change() {
     List<Cause> causes = new ArrayList<>();
     ObjectMeta present = object.getMetadata();
-    labels.forEach(
-        (key, value) ->
-            causes.add(
-                ValueChange.of(
-                    ValueChange.Kind.LABEL,
-                    FieldPath.of(key),
-                    present.getLabels().get(key),
-                    value)));
-    annotations.forEach(
-        (key, value) -> {
-          if (!key.equals(ClusterMetadata.KEYS) || labels.size() + annotations.size() == 1) {
-            causes.add(
-                ValueChange.of(
-                    ValueChange.Kind.ANNOTATION,
-                    FieldPath.of(key),
-                    present.getAnnotations().get(key),
-                    value));
-          }
-        });
+    labels.forEach((key, value) ->
+        causes.add(
+            ValueChange.of(
+                ValueChange.Kind.LABEL, FieldPath.of(key), present.getLabels().get(key), value)));
+    annotations.forEach((key, value) -> {
+      if (!key.equals(ClusterMetadata.KEYS) || labels.size() + annotations.size() == 1) {
+        causes.add(
+            ValueChange.of(
+                ValueChange.Kind.ANNOTATION,
+                FieldPath.of(key),
+                present.getAnnotations().get(key),
+                value));
+      }
+    });
     return new ChangeItem(Action.PATCH, ChangeSubject.of(object), causes);
   }
 

@@ -64,9 +64,8 @@ public final class MetadataPatches {
         observed
             .all(PersistentVolumeClaim.class)
             .filter(claim -> VolumeExpansion.ordinal(set, template, claim).isPresent())
-            .forEach(
-                claim ->
-                    patches.add(MetadataPatch.ofClaim(claim, template.getMetadata(), cluster)));
+            .forEach(claim ->
+                patches.add(MetadataPatch.ofClaim(claim, template.getMetadata(), cluster)));
       }
     }
     patches.removeIf(patch -> patch.isEmpty() || patch.object().isMarkedForDeletion());
@@ -74,15 +73,13 @@ public final class MetadataPatches {
         patches.stream()
             .map(MetadataPatch::permission)
             .distinct()
-            .filter(
-                needed ->
-                    ClusterMetadata.isPatchDenied(client, needed.resource(), needed.namespace()))
+            .filter(needed ->
+                ClusterMetadata.isPatchDenied(client, needed.resource(), needed.namespace()))
             .toList();
-    patches.removeIf(
-        patch ->
-            denied.contains(patch.permission())
-                || (patch.object() instanceof Pod pod
-                    && restarting.contains(pod.getMetadata().getName())));
+    patches.removeIf(patch ->
+        denied.contains(patch.permission())
+            || (patch.object() instanceof Pod pod
+                && restarting.contains(pod.getMetadata().getName())));
     return new MetadataPatches(patches, denied);
   }
 

@@ -163,18 +163,12 @@ public final class NodeRacks {
                   .withName(broker.name())
                   .get())
           .filter(pod -> pod.getSpec().getNodeName() != null)
-          .flatMap(
-              pod ->
-                  labelOf(pod)
-                      .or(
-                          () ->
-                              Optional.ofNullable(
-                                      target
-                                          .client()
-                                          .nodes()
-                                          .withName(pod.getSpec().getNodeName())
-                                          .get())
-                                  .flatMap(this::labelOf)))
+          .flatMap(pod ->
+              labelOf(pod)
+                  .or(() ->
+                      Optional.ofNullable(
+                              target.client().nodes().withName(pod.getSpec().getNodeName()).get())
+                          .flatMap(this::labelOf)))
           .ifPresent(rack -> racks.put(broker.id(), rack));
     }
     return racks;

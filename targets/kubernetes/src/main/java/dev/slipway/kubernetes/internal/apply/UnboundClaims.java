@@ -84,11 +84,9 @@ public final class UnboundClaims {
       StatefulSet set, List<PersistentVolumeClaim> templates, ExistingObjects observed) {
     return observed
         .all(PersistentVolumeClaim.class)
-        .filter(
-            claim ->
-                templates.stream()
-                    .anyMatch(
-                        template -> VolumeExpansion.ordinal(set, template, claim).isPresent()))
+        .filter(claim ->
+            templates.stream()
+                .anyMatch(template -> VolumeExpansion.ordinal(set, template, claim).isPresent()))
         .toList();
   }
 
@@ -100,11 +98,10 @@ public final class UnboundClaims {
   private static boolean hasTemplate(
       PersistentVolumeClaim claim, List<PersistentVolumeClaim> templates) {
     return templates.stream()
-        .anyMatch(
-            template ->
-                VolumeExpansion.haveSameClass(template, claim)
-                    && !VolumeExpansion.isLarger(template, claim)
-                    && !VolumeExpansion.isLarger(claim, template));
+        .anyMatch(template ->
+            VolumeExpansion.haveSameClass(template, claim)
+                && !VolumeExpansion.isLarger(template, claim)
+                && !VolumeExpansion.isLarger(claim, template));
   }
 
   private static List<HasMetadata> withPods(

@@ -61,45 +61,38 @@ public record VolumeExpansion(
     List<PersistentVolumeClaim> claims = new ArrayList<>();
     List<GrowingSet> sets = new ArrayList<>();
     List<PersistentVolumeClaim> growing = new ArrayList<>();
-    wanted.forEach(
-        set -> {
-          Optional<GrowingSet> grows =
-              observed
-                  .like(set)
-                  .map(StatefulSet.class::cast)
-                  .map(there -> new GrowingSet(there, templates(set.getSpec())))
-                  .filter(
-                      there ->
-                          there.hasOtherSize()
-                              || there.hasOtherClass()
-                              || there.lacksClusterId()
-                              || there.hasOtherAnnotations());
-          grows.ifPresent(sets::add);
-          for (PersistentVolumeClaim template : templates(set.getSpec())) {
-            observed
-                .all(PersistentVolumeClaim.class)
-                .filter(
-                    claim -> ordinal(set, template, claim).isPresent() && !moves.leaveSizeOf(claim))
-                .forEach(
-                    claim -> {
-                      int ordinal = ordinal(set, template, claim).getAsInt();
-                      PersistentVolumeClaim requested = claim;
-                      if (grows.filter(GrowingSet::hasOtherSize).isPresent()
-                          && (isLarger(template, claim)
-                              || (isLarger(claim, template)
-                                  && exceedsVolumes(set, template, observed)))) {
-                        requested = enlarged(claim, template);
-                        claims.add(requested);
-                      }
-                      // Only volumes of planned pods are awaited.
-                      if (ordinal < set.getSpec().getReplicas()
-                          && isBound(claim)
-                          && !hasGrown(requested)) {
-                        growing.add(requested);
-                      }
-                    });
-          }
-        });
+    wanted.forEach(set -> {
+      Optional<GrowingSet> grows =
+          observed
+              .like(set)
+              .map(StatefulSet.class::cast)
+              .map(there -> new GrowingSet(there, templates(set.getSpec())))
+              .filter(there ->
+                  there.hasOtherSize()
+                      || there.hasOtherClass()
+                      || there.lacksClusterId()
+                      || there.hasOtherAnnotations());
+      grows.ifPresent(sets::add);
+      for (PersistentVolumeClaim template : templates(set.getSpec())) {
+        observed
+            .all(PersistentVolumeClaim.class)
+            .filter(claim -> ordinal(set, template, claim).isPresent() && !moves.leaveSizeOf(claim))
+            .forEach(claim -> {
+              int ordinal = ordinal(set, template, claim).getAsInt();
+              PersistentVolumeClaim requested = claim;
+              if (grows.filter(GrowingSet::hasOtherSize).isPresent()
+                  && (isLarger(template, claim)
+                      || (isLarger(claim, template) && exceedsVolumes(set, template, observed)))) {
+                requested = enlarged(claim, template);
+                claims.add(requested);
+              }
+              // Only volumes of planned pods are awaited.
+              if (ordinal < set.getSpec().getReplicas() && isBound(claim) && !hasGrown(requested)) {
+                growing.add(requested);
+              }
+            });
+      }
+    });
     return new VolumeExpansion(claims, sets, growing);
   }
 
@@ -190,12 +183,9 @@ public record VolumeExpansion(
 
   public List<ChangeItem> changes() {
     return claims.stream()
-        .map(
-            claim ->
-                ChangeItem.of(
-                    Action.PATCH,
-                    claim,
-                    ChangeReason.OTHER_SIZE.of(String.valueOf(requested(claim)))))
+        .map(claim ->
+            ChangeItem.of(
+                Action.PATCH, claim, ChangeReason.OTHER_SIZE.of(String.valueOf(requested(claim)))))
         .toList();
   }
 
@@ -211,10 +201,9 @@ public record VolumeExpansion(
       List<PersistentVolumeClaim> claims, List<String> verbs) {
     return claims.stream()
         .map(claim -> claim.getMetadata().getNamespace())
-        .flatMap(
-            namespace ->
-                verbs.stream()
-                    .map(verb -> new Permission(verb, "", "persistentvolumeclaims", namespace)));
+        .flatMap(namespace ->
+            verbs.stream()
+                .map(verb -> new Permission(verb, "", "persistentvolumeclaims", namespace)));
   }
 
   /**
@@ -328,11 +317,10 @@ public record VolumeExpansion(
   private record GrowingSet(StatefulSet there, List<PersistentVolumeClaim> templates) {
     boolean hasOtherSize() {
       return VolumeExpansion.templates(there.getSpec()).stream()
-          .anyMatch(
-              now ->
-                  like(now)
-                      .filter(template -> isLarger(template, now) || isLarger(now, template))
-                      .isPresent());
+          .anyMatch(now ->
+              like(now)
+                  .filter(template -> isLarger(template, now) || isLarger(now, template))
+                  .isPresent());
     }
 
     boolean hasOtherClass() {
@@ -349,14 +337,11 @@ public record VolumeExpansion(
 
     boolean hasOtherAnnotations() {
       return VolumeExpansion.templates(there.getSpec()).stream()
-          .anyMatch(
-              now ->
-                  like(now)
-                      .filter(
-                          template ->
-                              !ClaimAnnotations.ofUser(template)
-                                  .equals(ClaimAnnotations.ofUser(now)))
-                      .isPresent());
+          .anyMatch(now ->
+              like(now)
+                  .filter(template ->
+                      !ClaimAnnotations.ofUser(template).equals(ClaimAnnotations.ofUser(now)))
+                  .isPresent());
     }
 
     private Optional<PersistentVolumeClaim> like(PersistentVolumeClaim now) {

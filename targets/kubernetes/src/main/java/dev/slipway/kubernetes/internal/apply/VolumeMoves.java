@@ -65,9 +65,8 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
       Optional<VolumeGoal> begun = VolumeGoal.in(recorded, nodes.name());
       former(set, observed)
           .filter(former -> begun.isPresent() || !former.equals(Storage.of(template(set))))
-          .flatMap(
-              former ->
-                  new Comparison(nodes, set, observed, former, begun, classes.get()).move(givenUp))
+          .flatMap(former ->
+              new Comparison(nodes, set, observed, former, begun, classes.get()).move(givenUp))
           .ifPresent(moves::add);
     }
     return new VolumeMoves(moves, !recorded.isEmpty(), givenUp);
@@ -129,11 +128,10 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
   /** Checks whether a claim isn't expanded: it is replaced, or belongs to no node of its move. */
   boolean leaveSizeOf(PersistentVolumeClaim claim) {
     return open().stream()
-        .anyMatch(
-            move ->
-                move.claims().containsValue(claim)
-                    || VolumeExpansion.ordinal(move.set(), move.template(), claim).orElse(-1)
-                        >= move.workload().replicas());
+        .anyMatch(move ->
+            move.claims().containsValue(claim)
+                || VolumeExpansion.ordinal(move.set(), move.template(), claim).orElse(-1)
+                    >= move.workload().replicas());
   }
 
   /** The comparison of the claims of one StatefulSet with its planned template. */
@@ -168,18 +166,16 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
                   && !VolumeExpansion.exceedsVolumes(set, template(set), observed))
               || (planned.bytes > former.bytes
                   && claims.stream()
-                      .anyMatch(
-                          claim ->
-                              bytes(claim) < planned.bytes && classes.preventExpansion(claim)));
+                      .anyMatch(claim ->
+                          bytes(claim) < planned.bytes && classes.preventExpansion(claim)));
       if (!isChanged && begun.isEmpty()) {
         return Optional.empty();
       }
       Map<NodePlan, PersistentVolumeClaim> moving = new LinkedHashMap<>();
       claims.stream()
-          .filter(
-              claim ->
-                  (claim.isMarkedForDeletion() && givenUp.contains(claim.getMetadata().getUid()))
-                      || differs(claim, goal))
+          .filter(claim ->
+              (claim.isMarkedForDeletion() && givenUp.contains(claim.getMetadata().getUid()))
+                  || differs(claim, goal))
           // A claim that is being deleted would end with any eviction of its pod.
           .sorted(
               Comparator.comparing((PersistentVolumeClaim claim) -> !claim.isMarkedForDeletion())

@@ -97,11 +97,10 @@ public final class BrokerProgress {
           admin
               .backlog(broker.id())
               .filter(backlog -> backlog.replicas() > 0)
-              .ifPresent(
-                  backlog -> {
-                    report(pod, backlog);
-                    restartIfStalled(broker, pod, admin);
-                  });
+              .ifPresent(backlog -> {
+                report(pod, backlog);
+                restartIfStalled(broker, pod, admin);
+              });
         }
       }
     }

@@ -82,15 +82,14 @@ public final class ClusterDiagnoser {
   private static List<PersistentVolumeClaim> claims(
       KubernetesClient client, String cluster, List<String> namespaces) {
     return namespaces.stream()
-        .flatMap(
-            namespace ->
-                client
-                    .persistentVolumeClaims()
-                    .inNamespace(namespace)
-                    .withLabels(Ownership.selector(cluster))
-                    .list()
-                    .getItems()
-                    .stream())
+        .flatMap(namespace ->
+            client
+                .persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withLabels(Ownership.selector(cluster))
+                .list()
+                .getItems()
+                .stream())
         .toList();
   }
 }

@@ -53,13 +53,10 @@ public record EmptyBrokers(
     String sameVolumes = areEmpty ? SAME_VOLUMES : LATEST_VOLUMES;
     String release =
         names.stream()
-            .map(
-                pod ->
-                    "kubectl exec -n %s %s -- rm %s"
-                        .formatted(
-                            PodNames.namespace(access.plan(), NodeRole.BROKER),
-                            pod,
-                            NodeAgent.MARKER))
+            .map(pod ->
+                "kubectl exec -n %s %s -- rm %s"
+                    .formatted(
+                        PodNames.namespace(access.plan(), NodeRole.BROKER), pod, NodeAgent.MARKER))
             .collect(Collectors.joining("; "));
     if (!othersCanServe()) {
       return Optional.of(
@@ -82,9 +79,8 @@ public record EmptyBrokers(
                   "these brokers wait with outdated volumes, until the other replicas of their partitions respond",
                   "start all other brokers. Starting an outdated volume without them can make them discard records. If their volumes are lost and you accept that, run "
                       + release))
-          .filter(
-              loss ->
-                  waiting.size() > 1 && waiting.containsValue(new WaitingBroker(false, Set.of())));
+          .filter(loss ->
+              waiting.size() > 1 && waiting.containsValue(new WaitingBroker(false, Set.of())));
     }
     String named =
         ShortList.of(
@@ -132,12 +128,11 @@ public record EmptyBrokers(
     }
     try (ClusterAdmin admin = access.admin()) {
       return admin.replicas().leaderless().stream()
-          .filter(
-              partition ->
-                  partition.brokers().size() > 1
-                      && partition.brokers().stream()
-                          .map(waiting::get)
-                          .anyMatch(wait -> wait != null && !wait.mayHaveLatest(partition.name())))
+          .filter(partition ->
+              partition.brokers().size() > 1
+                  && partition.brokers().stream()
+                      .map(waiting::get)
+                      .anyMatch(wait -> wait != null && !wait.mayHaveLatest(partition.name())))
           .toList();
     } catch (IllegalStateException | MissingProviderException unknown) {
       // The logs of the waiting brokers are reported anyway.

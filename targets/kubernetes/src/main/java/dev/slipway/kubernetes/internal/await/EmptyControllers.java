@@ -91,10 +91,8 @@ final class EmptyControllers {
             "metadata changes that only the lost volumes had will be lost. Make sure that all controllers with metadata run, then run "
                 + empty.stream()
                     .sorted(
-                        Comparator.comparing(
-                            node ->
-                                log.apply(node.name()).stream()
-                                    .anyMatch(line -> line.contains(ENDED))))
+                        Comparator.comparing(node ->
+                            log.apply(node.name()).stream().anyMatch(line -> line.contains(ENDED))))
                     .limit(majority - others.size())
                     .map(node -> readmit(controllers, node, known))
                     .collect(Collectors.joining("; "))

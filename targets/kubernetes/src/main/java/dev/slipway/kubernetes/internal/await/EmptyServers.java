@@ -103,13 +103,12 @@ final class EmptyServers {
   static String exempt(WorkloadPlan servers, List<String> empty, int others) {
     return empty.stream()
         .limit(servers.fewest() - others)
-        .map(
-            pod ->
-                "kubectl exec -n %s %s -- bash -c '%s'"
-                    .formatted(
-                        servers.identity().namespace(),
-                        pod,
-                        DataValidation.exemption(servers.nodes().get(0).folder())))
+        .map(pod ->
+            "kubectl exec -n %s %s -- bash -c '%s'"
+                .formatted(
+                    servers.identity().namespace(),
+                    pod,
+                    DataValidation.exemption(servers.nodes().get(0).folder())))
         .collect(Collectors.joining("; "));
   }
 }

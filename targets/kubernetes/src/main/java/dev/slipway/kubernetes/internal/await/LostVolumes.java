@@ -128,10 +128,9 @@ final class LostVolumes {
 
   private static String recreationCommands(WorkloadPlan workload, List<String> gone) {
     return gone.stream()
-        .map(
-            node ->
-                "kubectl delete -n %s --wait=false --ignore-not-found pvc/data-%s pod/%s"
-                    .formatted(workload.identity().namespace(), node, node))
+        .map(node ->
+            "kubectl delete -n %s --wait=false --ignore-not-found pvc/data-%s pod/%s"
+                .formatted(workload.identity().namespace(), node, node))
         .collect(Collectors.joining("; "));
   }
 }

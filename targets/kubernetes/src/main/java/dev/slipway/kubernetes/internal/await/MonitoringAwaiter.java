@@ -79,19 +79,17 @@ public final class MonitoringAwaiter {
   /** Returns the pods that were created from the newest template of a workload. */
   private Stream<Pod> pods(CompanionPlan monitoringWorkload) {
     return watch.pods().values().stream()
-        .filter(
-            pod ->
-                monitoringWorkload
-                    .role()
-                    .word()
-                    .equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
-        .filter(
-            pod ->
-                Objects.equals(
-                    templates.get(monitoringWorkload.name()),
-                    Objects.requireNonNullElse(
-                            pod.getMetadata().getAnnotations(), Map.<String, String>of())
-                        .get(Labels.CONFIG_HASH)));
+        .filter(pod ->
+            monitoringWorkload
+                .role()
+                .word()
+                .equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+        .filter(pod ->
+            Objects.equals(
+                templates.get(monitoringWorkload.name()),
+                Objects.requireNonNullElse(
+                        pod.getMetadata().getAnnotations(), Map.<String, String>of())
+                    .get(Labels.CONFIG_HASH)));
   }
 
   private Optional<PodHealth> permanentFailure() {

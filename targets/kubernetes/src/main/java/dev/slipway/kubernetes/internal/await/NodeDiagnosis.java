@@ -98,24 +98,22 @@ public final class NodeDiagnosis {
                 .collect(Collectors.toSet());
     return watch.warnings().stream()
         .filter(event -> event.getInvolvedObject() != null)
-        .filter(
-            event ->
-                switch (String.valueOf(event.getInvolvedObject().getKind())) {
-                  case "Pod" ->
-                      pod.isPresent()
-                          && pod.get()
-                              .getMetadata()
-                              .getUid()
-                              .equals(event.getInvolvedObject().getUid());
-                  case "PersistentVolumeClaim" ->
-                      PodNames.isClaimOf(event.getInvolvedObject().getName(), node);
-                  case "StatefulSet" ->
-                      pod.isEmpty()
-                          && set.equals(event.getInvolvedObject().getName())
-                          && (owners.isEmpty()
-                              || owners.contains(event.getInvolvedObject().getUid()));
-                  default -> false;
-                })
+        .filter(event ->
+            switch (String.valueOf(event.getInvolvedObject().getKind())) {
+              case "Pod" ->
+                  pod.isPresent()
+                      && pod.get()
+                          .getMetadata()
+                          .getUid()
+                          .equals(event.getInvolvedObject().getUid());
+              case "PersistentVolumeClaim" ->
+                  PodNames.isClaimOf(event.getInvolvedObject().getName(), node);
+              case "StatefulSet" ->
+                  pod.isEmpty()
+                      && set.equals(event.getInvolvedObject().getName())
+                      && (owners.isEmpty() || owners.contains(event.getInvolvedObject().getUid()));
+              default -> false;
+            })
         .sorted(Comparator.comparing(NodeDiagnosis::time).reversed())
         .toList();
   }
@@ -170,18 +168,17 @@ public final class NodeDiagnosis {
                     node,
                     workload(node).role(),
                     OF_ONE_VOTE))
-        .or(
-            () ->
-                EmptyControllers.of(
-                    plan,
-                    node -> !watch.isReady(node) && watch.pods().containsKey(node),
-                    node ->
-                        PodLog.head(
-                            client,
-                            workload(node).identity().namespace(),
-                            node,
-                            workload(node).role(),
-                            FIRST_BYTES)));
+        .or(() ->
+            EmptyControllers.of(
+                plan,
+                node -> !watch.isReady(node) && watch.pods().containsKey(node),
+                node ->
+                    PodLog.head(
+                        client,
+                        workload(node).identity().namespace(),
+                        node,
+                        workload(node).role(),
+                        FIRST_BYTES)));
   }
 
   /**

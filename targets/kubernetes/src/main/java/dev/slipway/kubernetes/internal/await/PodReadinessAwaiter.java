@@ -81,17 +81,13 @@ public final class PodReadinessAwaiter {
     created = List.copyOf(nodes);
     toBeRestarted.clear();
     toBeRestarted.addAll(outdated);
-    awaitCondition(
-        () -> {
-          Map<String, Pod> pods = watch.pods();
-          return nodes.stream()
-              .allMatch(
-                  name ->
-                      pods.containsKey(name)
-                          && (serves(name)
-                              || toBeRestarted.contains(name)
-                              || awaitsBroker(name, pods)));
-        });
+    awaitCondition(() -> {
+      Map<String, Pod> pods = watch.pods();
+      return nodes.stream()
+          .allMatch(name ->
+              pods.containsKey(name)
+                  && (serves(name) || toBeRestarted.contains(name) || awaitsBroker(name, pods)));
+    });
   }
 
   /**
@@ -118,13 +114,12 @@ public final class PodReadinessAwaiter {
   public void awaitExisting(
       Collection<String> nodes, Collection<String> outdated, Set<String> deleted) {
     toBeRestarted.addAll(outdated);
-    awaitCondition(
-        () -> {
-          Map<String, Pod> pods = watch.pods();
-          return nodes.stream()
-              .map(pods::get)
-              .allMatch(pod -> pod != null && !deleted.contains(pod.getMetadata().getUid()));
-        });
+    awaitCondition(() -> {
+      Map<String, Pod> pods = watch.pods();
+      return nodes.stream()
+          .map(pods::get)
+          .allMatch(pod -> pod != null && !deleted.contains(pod.getMetadata().getUid()));
+    });
   }
 
   /** Waits until every pod is ready. */
@@ -139,12 +134,11 @@ public final class PodReadinessAwaiter {
    */
   public void awaitReplacement(String node, String uid) {
     toBeRestarted.remove(node);
-    awaitCondition(
-        () ->
-            serves(node)
-                && !Optional.ofNullable(watch.pods().get(node))
-                    .map(pod -> pod.getMetadata().getUid().equals(uid))
-                    .orElse(true));
+    awaitCondition(() ->
+        serves(node)
+            && !Optional.ofNullable(watch.pods().get(node))
+                .map(pod -> pod.getMetadata().getUid().equals(uid))
+                .orElse(true));
   }
 
   /** Waits until no pod has one of these names. */
@@ -258,18 +252,16 @@ public final class PodReadinessAwaiter {
           .or(() -> diagnosis.emptyBrokers().blocking())
           .map(Object::toString)
           .or(diagnosis::missingStorageClass)
-          .ifPresent(
-              loss -> {
-                throw failure(" can't become ready\n  - " + loss);
-              });
+          .ifPresent(loss -> {
+            throw failure(" can't become ready\n  - " + loss);
+          });
       PodNames.nodes(plan).stream()
           .filter(name -> !serves(name))
           .filter(name -> Optional.ofNullable(pods.get(name)).map(PodHealth::runs).orElse(false))
-          .forEach(
-              name ->
-                  diagnosis
-                      .line(name)
-                      .ifPresent(line -> podProgress.reportProblem(name + " (log)", line)));
+          .forEach(name ->
+              diagnosis
+                  .line(name)
+                  .ifPresent(line -> podProgress.reportProblem(name + " (log)", line)));
       nextCheck.restart();
     }
   }
@@ -296,9 +288,8 @@ public final class PodReadinessAwaiter {
             // Probes fail at the beginning of every start.
             .filter(event -> !"Unhealthy".equals(event.getReason()))
             // A StatefulSet reports this for a moment whenever a claim is replaced.
-            .filter(
-                event ->
-                    !String.valueOf(event.getMessage()).matches(".* pvc \\S+ is being deleted"))
+            .filter(event ->
+                !String.valueOf(event.getMessage()).matches(".* pvc \\S+ is being deleted"))
             .toList();
     if (warnings.isEmpty()) {
       return false;

@@ -218,19 +218,18 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
    */
   void awaitExpiry(ProgressTracker tracker) {
     other(resource().get())
-        .ifPresent(
-            other -> {
-              tracker.report("lease", "waiting for the cluster's Lease, held by " + holder(other));
-              try {
-                resource()
-                    .waitUntilCondition(
-                        lease -> other(lease).isEmpty(),
-                        TimeLimit.millis(renewals.untilExpiry(other)),
-                        TimeUnit.MILLISECONDS);
-              } catch (KubernetesClientTimeoutException expired) {
-                LOG.debug("The Lease of cluster {} has expired, or was renewed", cluster, expired);
-              }
-            });
+        .ifPresent(other -> {
+          tracker.report("lease", "waiting for the cluster's Lease, held by " + holder(other));
+          try {
+            resource()
+                .waitUntilCondition(
+                    lease -> other(lease).isEmpty(),
+                    TimeLimit.millis(renewals.untilExpiry(other)),
+                    TimeUnit.MILLISECONDS);
+          } catch (KubernetesClientTimeoutException expired) {
+            LOG.debug("The Lease of cluster {} has expired, or was renewed", cluster, expired);
+          }
+        });
   }
 
   /** Waits until the Lease ends or has another holder, and returns the present Lease. */
@@ -243,10 +242,8 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
           .waitUntilCondition(
               lease ->
                   other(lease)
-                      .filter(
-                          there ->
-                              holder.equals(there.getSpec().getHolderIdentity())
-                                  && !isOpposed(there))
+                      .filter(there ->
+                          holder.equals(there.getSpec().getHolderIdentity()) && !isOpposed(there))
                       .isEmpty(),
               Math.max(1, limit.toMillis()),
               TimeUnit.MILLISECONDS);
@@ -472,12 +469,11 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
   Optional<HolderSteps> read() {
     return Optional.ofNullable(resource().get())
         .filter(lease -> !LeaseQueue.isReserved(lease))
-        .map(
-            lease ->
-                new HolderSteps(
-                    split(annotation(lease, COMPLETED)),
-                    split(annotation(lease, STEPS)),
-                    other(lease).isPresent()));
+        .map(lease ->
+            new HolderSteps(
+                split(annotation(lease, COMPLETED)),
+                split(annotation(lease, STEPS)),
+                other(lease).isPresent()));
   }
 
   /** Returns the titles of the steps that this process has yet to complete. */
@@ -516,16 +512,15 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
     }
     requireNotLost();
     if (!isRenewedRecently()) {
-      throw failure.orElseGet(
-          () ->
-              new KubernetesClientException(
-                  "the Lease of cluster "
-                      + cluster
-                      + " was not renewed within "
-                      + LeaseFields.MAX_AGE.toSeconds()
-                      + " s",
-                  HttpURLConnection.HTTP_GATEWAY_TIMEOUT,
-                  null));
+      throw failure.orElseGet(() ->
+          new KubernetesClientException(
+              "the Lease of cluster "
+                  + cluster
+                  + " was not renewed within "
+                  + LeaseFields.MAX_AGE.toSeconds()
+                  + " s",
+              HttpURLConnection.HTTP_GATEWAY_TIMEOUT,
+              null));
     }
   }
 
@@ -590,11 +585,10 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
     if (own != null || mayBeNamed) {
       mayBeNamed = false;
       try {
-        DaemonThreads.call(
-            () -> {
-              release(own == null ? resource().get() : own);
-              return true;
-            });
+        DaemonThreads.call(() -> {
+          release(own == null ? resource().get() : own);
+          return true;
+        });
       } catch (KubernetesClientException e) {
         LOG.warn(
             "The Lease of cluster {} could not be deleted; the next change waits until the Lease expires",

@@ -81,12 +81,11 @@ public final class Locked {
       StateStore store = target.state();
       store
           .refresh()
-          .ifPresent(
-              state ->
-                  store.write(
-                      StateField.FAILURE,
-                      Optional.of(
-                          LastFailure.of(failure, lease.remainingSteps(), state, Instant.now()))));
+          .ifPresent(state ->
+              store.write(
+                  StateField.FAILURE,
+                  Optional.of(
+                      LastFailure.of(failure, lease.remainingSteps(), state, Instant.now()))));
     } catch (KubernetesClientException e) {
       thrown.addSuppressed(e);
     }

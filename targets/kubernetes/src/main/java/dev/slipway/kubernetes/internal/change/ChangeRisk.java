@@ -92,11 +92,10 @@ public record ChangeRisk(
   public static List<ChangeRisk> ofRestoredAcls(List<Delta> deltas, Predicate<AclPlan> wasCreated) {
     List<Delta> restored =
         deltas.stream()
-            .filter(
-                delta ->
-                    delta.after().isPresent()
-                        && delta.subject() instanceof Subject.Acl entry
-                        && wasCreated.test(entry.acl()))
+            .filter(delta ->
+                delta.after().isPresent()
+                    && delta.subject() instanceof Subject.Acl entry
+                    && wasCreated.test(entry.acl()))
             .toList();
     return restored.isEmpty() ? List.of() : List.of(ofDeltas(RiskCode.RESTORED_ACLS, restored));
   }

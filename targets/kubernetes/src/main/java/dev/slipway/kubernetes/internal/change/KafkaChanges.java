@@ -36,15 +36,14 @@ public final class KafkaChanges {
         changes.put(topic.name(), creation(topic));
       }
     }
-    byTopic.forEach(
-        (topic, own) ->
-            changes.computeIfAbsent(
-                topic,
-                existing ->
-                    new ChangeItem(
-                        Action.PATCH,
-                        ChangeSubject.topic(topic),
-                        own.stream().<Cause>map(ValueChange::of).toList())));
+    byTopic.forEach((topic, own) ->
+        changes.computeIfAbsent(
+            topic,
+            existing ->
+                new ChangeItem(
+                    Action.PATCH,
+                    ChangeSubject.topic(topic),
+                    own.stream().<Cause>map(ValueChange::of).toList())));
     return changes;
   }
 
@@ -58,9 +57,8 @@ public final class KafkaChanges {
     values.put(Subject.Topic.PARTITIONS, Integer.toString(topic.partitions()));
     values.put(Subject.Topic.REPLICAS, Integer.toString(topic.replicas()));
     List<Cause> causes = new ArrayList<>();
-    values.forEach(
-        (name, value) ->
-            causes.add(ValueChange.ofSetting(ValueChange.Kind.INITIAL, name, null, value)));
+    values.forEach((name, value) ->
+        causes.add(ValueChange.ofSetting(ValueChange.Kind.INITIAL, name, null, value)));
     return new ChangeItem(Action.CREATE, ChangeSubject.topic(topic.name()), causes);
   }
 

@@ -30,11 +30,10 @@ public record OptionChanges(List<OptionChange> lines, List<ValueChange> values) 
             .filter(value -> Essentials.concernsAccess(value.path()) && isSet(value))
             .collect(Collectors.groupingBy(value -> element(value.path())));
     return lines.stream()
-        .map(
-            line ->
-                line instanceof OptionChange.OfPart part && part.isAdded()
-                    ? part.with(withoutName(part, byElement.getOrDefault(part.path(), List.of())))
-                    : line)
+        .map(line ->
+            line instanceof OptionChange.OfPart part && part.isAdded()
+                ? part.with(withoutName(part, byElement.getOrDefault(part.path(), List.of())))
+                : line)
         .toList();
   }
 

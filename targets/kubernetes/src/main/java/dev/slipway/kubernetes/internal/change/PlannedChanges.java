@@ -107,11 +107,9 @@ public final class PlannedChanges {
       deployed.filter(PlannedUsers::isSecured).stream()
           .flatMap(plan -> withPasswords(plan).stream())
           .filter(user -> !kept.contains(user))
-          .forEach(
-              user ->
-                  deltas.add(
-                      Delta.of(
-                          new Subject.Password("User:" + user), "password", Secrets.MASK, null)));
+          .forEach(user ->
+              deltas.add(
+                  Delta.of(new Subject.Password("User:" + user), "password", Secrets.MASK, null)));
     }
     for (UserPlan user : PlannedUsers.of(next)) {
       if (known.add(user.principal())) {
@@ -145,16 +143,14 @@ public final class PlannedChanges {
               .get(0)
               .config()
               .value(setting)
-              .filter(
-                  value ->
-                      former.isPresent() && !SettingValues.areSame(setting, former.get(), value))
-              .ifPresent(
-                  value ->
-                      changes.add(
-                          ChangeItem.of(
-                              Action.PATCH,
-                              topic,
-                              ChangeReason.REPLICAS_IF_EXISTING.of(former.get(), value))));
+              .filter(value ->
+                  former.isPresent() && !SettingValues.areSame(setting, former.get(), value))
+              .ifPresent(value ->
+                  changes.add(
+                      ChangeItem.of(
+                          Action.PATCH,
+                          topic,
+                          ChangeReason.REPLICAS_IF_EXISTING.of(former.get(), value))));
         };
     PartitionReplicas.OF_KAFKA.forEach(
         (topic, setting) -> grow.accept(ChangeSubject.topic(topic), setting));

@@ -104,9 +104,8 @@ public final class RequestedChanges {
     Set<String> digests = deployed.isEmpty() ? new HashSet<>(Set.of(ALL)) : between(before, goal);
     state
         .read(StateField.UNFINISHED)
-        .map(
-            begun ->
-                begun.values().orElse(isUpdate || begun.isOfNewCluster() ? Set.of(ALL) : Set.of()))
+        .map(begun ->
+            begun.values().orElse(isUpdate || begun.isOfNewCluster() ? Set.of(ALL) : Set.of()))
         .ifPresent(digests::addAll);
     PendingUpdate pending = state.read(StateField.PENDING);
     Set<String> recorded = state.read(StateField.PRINCIPALS);

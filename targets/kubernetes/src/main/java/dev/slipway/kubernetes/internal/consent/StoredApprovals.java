@@ -52,10 +52,9 @@ public final class StoredApprovals {
         StateValues.of(state)
             .read(StateField.UNFINISHED)
             .flatMap(Unfinished::approval)
-            .filter(
-                stored ->
-                    stored.goal().equals(goal)
-                        && stored.states().contains(state.orElseThrow().digest()))
+            .filter(stored ->
+                stored.goal().equals(goal)
+                    && stored.states().contains(state.orElseThrow().digest()))
             .filter(stored -> stored.risks().containsAll(needed(risks, unspecified)));
     begun.ifPresent(stored -> listed.addAll(stored.risks()));
     return new StoredApproval(
@@ -89,12 +88,11 @@ public final class StoredApprovals {
   private static Stream<String> parts(ChangeRisk risk, Predicate<Delta> which) {
     return risk.deltas().stream()
         .filter(which.and(delta -> !(delta.subject() instanceof Subject.Options)))
-        .map(
-            delta ->
-                ValueDigests.digest(
-                    risk.code(),
-                    ValueDigests.of(delta.subject(), delta.path()),
-                    risk.code() == RiskCode.DELETED_RECORDS ? delta.before().orElse("") : ""));
+        .map(delta ->
+            ValueDigests.digest(
+                risk.code(),
+                ValueDigests.of(delta.subject(), delta.path()),
+                risk.code() == RiskCode.DELETED_RECORDS ? delta.before().orElse("") : ""));
   }
 
   /** Returns the kinds of the risks that an approval has. */

@@ -44,9 +44,8 @@ public final class AcceptedPasswords implements UserUpdate {
       for (UserPlan user : users.plan().allUsers()) {
         users
             .password(user.name())
-            .map(
-                password ->
-                    mac.doFinal((user.name() + "\n" + password).getBytes(StandardCharsets.UTF_8)))
+            .map(password ->
+                mac.doFinal((user.name() + "\n" + password).getBytes(StandardCharsets.UTF_8)))
             .ifPresent(
                 digest -> digests.put(user.name(), HexFormat.of().formatHex(digest, 0, BYTES)));
       }

@@ -43,9 +43,8 @@ final class BootstrapServers {
   /** Checks whether a Service of a listener has yet to get its port or address. */
   boolean awaitsService(ListenerPlan listener) {
     return brokers()
-        .anyMatch(
-            broker ->
-                broker.listener(listener.kafkaName()).advertised().awaitedService().isPresent());
+        .anyMatch(broker ->
+            broker.listener(listener.kafkaName()).advertised().awaitedService().isPresent());
   }
 
   private Stream<BrokerPlan> brokers() {

@@ -54,15 +54,13 @@ record CertificateHosts(KubernetesClient client, SecurityPlan plan) {
     listener
         .allotment()
         .map(Allotment::needs)
-        .ifPresent(
-            needs ->
-                needs
-                    .clientNamespace()
-                    .ifPresent(
-                        namespace ->
-                            needs
-                                .bootstraps()
-                                .forEach(alias -> hosts.addAll(names(alias.name(), namespace)))));
+        .ifPresent(needs ->
+            needs
+                .clientNamespace()
+                .ifPresent(namespace ->
+                    needs
+                        .bootstraps()
+                        .forEach(alias -> hosts.addAll(names(alias.name(), namespace)))));
     return hosts;
   }
 

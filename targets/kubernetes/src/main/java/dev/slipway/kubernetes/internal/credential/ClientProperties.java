@@ -75,13 +75,12 @@ final class ClientProperties {
           new ConfigFile(
                   listener.name() + SUFFIX,
                   settings.entrySet().stream()
-                      .map(
-                          setting ->
-                              new PlannedSetting(
-                                  setting.getKey(),
-                                  setting.getValue(),
-                                  PlannedSetting.Origin.TOPOLOGY,
-                                  ""))
+                      .map(setting ->
+                          new PlannedSetting(
+                              setting.getKey(),
+                              setting.getValue(),
+                              PlannedSetting.Origin.TOPOLOGY,
+                              ""))
                       .toList())
               .render();
       if (keys.isEmpty()) {
@@ -104,17 +103,15 @@ final class ClientProperties {
   private Optional<String> address(ListenerPlan listener, Map<String, String> before) {
     return servers
         .of(listener)
-        .or(
-            () ->
-                before
-                    .getOrDefault(listener.name() + SUFFIX, "")
-                    .lines()
-                    .filter(
-                        line ->
-                            line.startsWith(BOOTSTRAP + "=")
-                                && !(isPreview && servers.awaitsService(listener)))
-                    .map(line -> line.substring(BOOTSTRAP.length() + 1))
-                    .findFirst())
+        .or(() ->
+            before
+                .getOrDefault(listener.name() + SUFFIX, "")
+                .lines()
+                .filter(line ->
+                    line.startsWith(BOOTSTRAP + "=")
+                        && !(isPreview && servers.awaitsService(listener)))
+                .map(line -> line.substring(BOOTSTRAP.length() + 1))
+                .findFirst())
         .or(() -> isPreview ? Optional.of("unknown") : Optional.empty());
   }
 

@@ -88,17 +88,15 @@ public final class CredentialSources {
   /** Returns the Certificates that cert-manager has to issue. */
   public List<ChangeItem> pendingCertificates() {
     List<ChangeItem> changes = new ArrayList<>();
-    forEachObject(
-        (object, names) ->
-            object
-                .whyNotIssued(names)
-                .ifPresent(
-                    reason ->
-                        changes.add(
-                            ChangeItem.of(
-                                Action.PATCH,
-                                new ChangeSubject.Resource(object.ref()),
-                                ChangeReason.DESCRIBED.of(reason)))));
+    forEachObject((object, names) ->
+        object
+            .whyNotIssued(names)
+            .ifPresent(reason ->
+                changes.add(
+                    ChangeItem.of(
+                        Action.PATCH,
+                        new ChangeSubject.Resource(object.ref()),
+                        ChangeReason.DESCRIBED.of(reason)))));
     return changes;
   }
 
@@ -154,14 +152,13 @@ public final class CredentialSources {
     Map<String, String> files = new HashMap<>(issue(stored.with(given.files()), now).files());
     given
         .missing()
-        .forEach(
-            (user, reason) -> {
-              skipped.add(
-                  SkippedEntities.user(
-                      user, reason + " The user keeps its password.", GivenPasswords.FIX));
-              files.compute(
-                  user + Credentials.PASSWORD, (file, issued) -> stored.find(file).orElse(null));
-            });
+        .forEach((user, reason) -> {
+          skipped.add(
+              SkippedEntities.user(
+                  user, reason + " The user keeps its password.", GivenPasswords.FIX));
+          files.compute(
+              user + Credentials.PASSWORD, (file, issued) -> stored.find(file).orElse(null));
+        });
     return new Credentials(files);
   }
 
@@ -196,14 +193,13 @@ public final class CredentialSources {
   private Optional<CertificateObject> object(ListenerPlan listener) {
     return new CredentialSecrets(plan)
         .ofCertManager(listener)
-        .map(
-            name ->
-                new CertificateObject(
-                    writer,
-                    namespace,
-                    name,
-                    plan.spec().listener(listener.name()),
-                    suites(listener).filter(suites -> !suites.fit("RSA")).isPresent()));
+        .map(name ->
+            new CertificateObject(
+                writer,
+                namespace,
+                name,
+                plan.spec().listener(listener.name()),
+                suites(listener).filter(suites -> !suites.fit("RSA")).isPresent()));
   }
 
   private Optional<CipherSuites> suites(ListenerPlan listener) {
@@ -215,11 +211,8 @@ public final class CredentialSources {
     return plan.spec()
         .listener(listener.name())
         .certificate()
-        .or(
-            () ->
-                object(listener)
-                    .filter(object -> hasAddress(listener))
-                    .map(CertificateObject::name))
+        .or(() ->
+            object(listener).filter(object -> hasAddress(listener)).map(CertificateObject::name))
         .map(secret -> read(secret, listener));
   }
 

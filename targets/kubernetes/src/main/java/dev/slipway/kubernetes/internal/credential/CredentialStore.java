@@ -112,15 +112,14 @@ public final class CredentialStore {
         metrics,
         () ->
             PodNames.namespaces(plan.cluster()).stream()
-                .flatMap(
-                    namespace ->
-                        PagedList.of(
-                            writer
-                                .client()
-                                .secrets()
-                                .inNamespace(namespace)
-                                .withLabels(Ownership.selector(plan.cluster().name())))
-                            .stream()));
+                .flatMap(namespace ->
+                    PagedList.of(
+                        writer
+                            .client()
+                            .secrets()
+                            .inNamespace(namespace)
+                            .withLabels(Ownership.selector(plan.cluster().name())))
+                        .stream()));
   }
 
   private CredentialStore(
@@ -162,13 +161,11 @@ public final class CredentialStore {
   Credentials validAt(Instant now) {
     Map<String, String> files = new HashMap<>();
     users()
-        .forEach(
-            (secret, user) ->
-                due(secret)
-                    .filter(now::isBefore)
-                    .ifPresent(
-                        due ->
-                            files.put(user.name() + Credentials.CERTIFICATE, pem(data(secret)))));
+        .forEach((secret, user) ->
+            due(secret)
+                .filter(now::isBefore)
+                .ifPresent(
+                    due -> files.put(user.name() + Credentials.CERTIFICATE, pem(data(secret)))));
     return new Credentials(files);
   }
 
@@ -218,13 +215,12 @@ public final class CredentialStore {
   public List<ChangeItem> changes(Credentials wanted) {
     List<ChangeItem> changes = new ArrayList<>();
     contents(wanted, Purpose.COMPARE)
-        .forEach(
-            (name, content) -> {
-              Set<String> keys = differing(data(name), content);
-              if (!keys.isEmpty()) {
-                changes.add(change(name, keys));
-              }
-            });
+        .forEach((name, content) -> {
+          Set<String> keys = differing(data(name), content);
+          if (!keys.isEmpty()) {
+            changes.add(change(name, keys));
+          }
+        });
     return changes;
   }
 
@@ -300,17 +296,15 @@ public final class CredentialStore {
 
   private List<ChangeItem> update(Map<String, Map<String, String>> contents) {
     List<ChangeItem> changes = new ArrayList<>();
-    contents.forEach(
-        (name, content) -> {
-          Set<String> keys = differing(data(name), content);
-          if (!keys.isEmpty()) {
-            Stored before = list().get(name);
-            Secret secret = before == null ? secret(name).require() : before.secret();
-            list()
-                .put(name, new Stored(writer.mergeUnrendered(secret, patch(name, keys, content))));
-            changes.add(change(name, keys));
-          }
-        });
+    contents.forEach((name, content) -> {
+      Set<String> keys = differing(data(name), content);
+      if (!keys.isEmpty()) {
+        Stored before = list().get(name);
+        Secret secret = before == null ? secret(name).require() : before.secret();
+        list().put(name, new Stored(writer.mergeUnrendered(secret, patch(name, keys, content))));
+        changes.add(change(name, keys));
+      }
+    });
     return changes;
   }
 
@@ -365,16 +359,13 @@ public final class CredentialStore {
   private Map<String, Instant> unchanged(Credentials wanted) {
     Map<String, Instant> unchanged = new TreeMap<>();
     users()
-        .forEach(
-            (secret, user) ->
-                due(secret)
-                    .filter(
-                        due ->
-                            user.authentications().contains(Authentication.MUTUAL_TLS)
-                                && pem(data(secret))
-                                    .equals(
-                                        wanted.files().get(user.name() + Credentials.CERTIFICATE)))
-                    .ifPresent(due -> unchanged.put(user.name(), due)));
+        .forEach((secret, user) ->
+            due(secret)
+                .filter(due ->
+                    user.authentications().contains(Authentication.MUTUAL_TLS)
+                        && pem(data(secret))
+                            .equals(wanted.files().get(user.name() + Credentials.CERTIFICATE)))
+                .ifPresent(due -> unchanged.put(user.name(), due)));
     plan.systemUsers().forEach(user -> unchanged.remove(user.name()));
     return unchanged;
   }
@@ -403,10 +394,9 @@ public final class CredentialStore {
                 Stream.of(
                     node, SecurityPlan.NODE_CAS, SecurityPlan.ALL_CAS, SecurityPlan.TOKEN_KEYS),
                 all.files().keySet().stream()
-                    .filter(
-                        file ->
-                            file.startsWith(SecurityPlan.KEY_STORE_PREFIX)
-                                || file.startsWith(METRICS_PREFIX)))));
+                    .filter(file ->
+                        file.startsWith(SecurityPlan.KEY_STORE_PREFIX)
+                            || file.startsWith(METRICS_PREFIX)))));
     if (!plan.cluster().servers().isEmpty()) {
       contents.put(
           names.ofNodes(NodeRole.ZOOKEEPER), select(all, Stream.of(node, SecurityPlan.NODE_CAS)));
@@ -416,33 +406,32 @@ public final class CredentialStore {
     List<UserPlan> system = plan.systemUsers();
     UpdateScope scope = writer.admission().updateScope();
     users()
-        .forEach(
-            (secret, user) -> {
-              Map<String, String> before = data(secret);
-              boolean isInScope = system.contains(user) || scope.hasUser(user.name());
-              if (before.isEmpty() && !isInScope) {
-                // A lost Secret would get a certificate without its password.
-                return;
-              }
-              Map<String, String> content =
-                  select(
-                      all,
-                      user.name().equals(MutualTls.ADMIN)
-                          ? Stream.of(Credentials.CLIENT_TRUST, SecurityPlan.ALL_CAS)
-                          : Stream.of(Credentials.CLIENT_TRUST));
-              content.putAll(
-                  unchanged.containsKey(user.name())
-                      ? only(before, KEY, CERTIFICATE)
-                      : certificateOf(user, all));
-              content.putAll(
-                  purpose == Purpose.WRITE_WITHOUT_PASSWORDS || !isInScope
-                      ? only(before, PASSWORD, JAAS)
-                      : passwordOf(user, all));
-              if (!system.contains(user)) {
-                content.putAll(properties.of(user, content, before));
-              }
-              contents.put(secret, content);
-            });
+        .forEach((secret, user) -> {
+          Map<String, String> before = data(secret);
+          boolean isInScope = system.contains(user) || scope.hasUser(user.name());
+          if (before.isEmpty() && !isInScope) {
+            // A lost Secret would get a certificate without its password.
+            return;
+          }
+          Map<String, String> content =
+              select(
+                  all,
+                  user.name().equals(MutualTls.ADMIN)
+                      ? Stream.of(Credentials.CLIENT_TRUST, SecurityPlan.ALL_CAS)
+                      : Stream.of(Credentials.CLIENT_TRUST));
+          content.putAll(
+              unchanged.containsKey(user.name())
+                  ? only(before, KEY, CERTIFICATE)
+                  : certificateOf(user, all));
+          content.putAll(
+              purpose == Purpose.WRITE_WITHOUT_PASSWORDS || !isInScope
+                  ? only(before, PASSWORD, JAAS)
+                  : passwordOf(user, all));
+          if (!system.contains(user)) {
+            content.putAll(properties.of(user, content, before));
+          }
+          contents.put(secret, content);
+        });
     return contents;
   }
 
@@ -454,9 +443,8 @@ public final class CredentialStore {
 
   private static Map<String, String> passwordOf(UserPlan user, Credentials all) {
     return all.find(user.name() + Credentials.PASSWORD)
-        .map(
-            password ->
-                Map.of(PASSWORD, password, JAAS, Credentials.jaasConfig(user.name(), password)))
+        .map(password ->
+            Map.of(PASSWORD, password, JAAS, Credentials.jaasConfig(user.name(), password)))
         .orElse(Map.of());
   }
 
@@ -506,10 +494,9 @@ public final class CredentialStore {
       listed =
           secrets
               .get()
-              .filter(
-                  secret ->
-                      namespace(secret.getMetadata().getName())
-                          .equals(secret.getMetadata().getNamespace()))
+              .filter(secret ->
+                  namespace(secret.getMetadata().getName())
+                      .equals(secret.getMetadata().getNamespace()))
               .collect(
                   Collectors.toMap(
                       secret -> secret.getMetadata().getName(),

@@ -30,27 +30,24 @@ record GivenCas(KubernetesClient client, SecurityPlan plan, String namespace) {
       String file = TrustStores.of(listener);
       options
           .clientCa()
-          .ifPresent(
-              secret ->
-                  files.put(
-                      file,
-                      read(
-                          secret,
-                          options.issuingCaOnly() ? CHAIN : Credentials.CLIENT_TRUST,
-                          listener,
-                          cas ->
-                              ListenerTrust.file(
-                                  options.issuingCaOnly() ? ListenerTrust.issuingCa(cas) : cas,
-                                  issued.find(SecurityPlan.NODE_CAS).orElse(""),
-                                  stored.find(file)))));
+          .ifPresent(secret ->
+              files.put(
+                  file,
+                  read(
+                      secret,
+                      options.issuingCaOnly() ? CHAIN : Credentials.CLIENT_TRUST,
+                      listener,
+                      cas ->
+                          ListenerTrust.file(
+                              options.issuingCaOnly() ? ListenerTrust.issuingCa(cas) : cas,
+                              issued.find(SecurityPlan.NODE_CAS).orElse(""),
+                              stored.find(file)))));
       options
           .oauth()
           .flatMap(OAuthSpec::ca)
-          .ifPresent(
-              secret ->
-                  files.put(
-                      file,
-                      read(secret, Credentials.CLIENT_TRUST, listener, ListenerTrust::bundle)));
+          .ifPresent(secret ->
+              files.put(
+                  file, read(secret, Credentials.CLIENT_TRUST, listener, ListenerTrust::bundle)));
     }
     return files;
   }

@@ -58,18 +58,17 @@ public record SaslPasswords(KubernetesClient client, ClusterSpec spec, SaslSpec 
   private String password(SaslUser user, Map<String, String> secret) {
     return SaslUsers.password(user, secret)
         .filter(SaslUsers::fitsJaas)
-        .orElseThrow(
-            () ->
-                new ApplyException(
-                    FailureCode.CREDENTIALS_UNAVAILABLE,
-                    "Cluster '%s', user %s: Secret %s/%s: %s. It must have a password%s in the key '%s', without quotation marks, backslashes and line breaks.\n  fix: restore or correct the Secret"
-                        .formatted(
-                            spec.name(),
-                            user.name(),
-                            spec.namespaces().kafka(),
-                            sasl.source(),
-                            SecretKeys.describe(secret),
-                            user.index().isPresent() ? " at index " + user.index().getAsInt() : "",
-                            user.key())));
+        .orElseThrow(() ->
+            new ApplyException(
+                FailureCode.CREDENTIALS_UNAVAILABLE,
+                "Cluster '%s', user %s: Secret %s/%s: %s. It must have a password%s in the key '%s', without quotation marks, backslashes and line breaks.\n  fix: restore or correct the Secret"
+                    .formatted(
+                        spec.name(),
+                        user.name(),
+                        spec.namespaces().kafka(),
+                        sasl.source(),
+                        SecretKeys.describe(secret),
+                        user.index().isPresent() ? " at index " + user.index().getAsInt() : "",
+                        user.key())));
   }
 }

@@ -76,9 +76,8 @@ public final class Essentials {
   public static boolean concernsAccess(FieldPath path) {
     return ACCESS_PATHS.stream().anyMatch(path::startsWith)
         || path.segments().stream()
-            .anyMatch(
-                segment ->
-                    segment.notation() != FieldPath.Notation.ELEMENT
-                        && ACCESS_NAMES.matcher(segment.name()).matches());
+            .anyMatch(segment ->
+                segment.notation() != FieldPath.Notation.ELEMENT
+                    && ACCESS_NAMES.matcher(segment.name()).matches());
   }
 }

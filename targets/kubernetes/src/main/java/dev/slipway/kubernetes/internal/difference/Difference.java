@@ -182,10 +182,9 @@ public record Difference(
   /** Checks whether a broker and the majority of the quorum of a plan are among the ready pods. */
   public static boolean serves(ClusterPlan plan, Predicate<String> isReady) {
     return plan.workloads().stream()
-        .allMatch(
-            nodes ->
-                nodes.nodes().stream().filter(node -> isReady.test(node.name())).count()
-                    >= nodes.fewest());
+        .allMatch(nodes ->
+            nodes.nodes().stream().filter(node -> isReady.test(node.name())).count()
+                >= nodes.fewest());
   }
 
   /** Checks whether the cluster has pods or claims. */
@@ -222,13 +221,11 @@ public record Difference(
     return outdated().stream()
         .filter(brokers::contains)
         .flatMap(name -> Stream.ofNullable(pods.get(name)))
-        .anyMatch(
-            pod ->
-                pod.getSpec().getContainers().stream()
-                    .noneMatch(
-                        container ->
-                            ImageRegistry.shortName(image)
-                                .equals(ImageRegistry.shortName(container.getImage()))));
+        .anyMatch(pod ->
+            pod.getSpec().getContainers().stream()
+                .noneMatch(container ->
+                    ImageRegistry.shortName(image)
+                        .equals(ImageRegistry.shortName(container.getImage()))));
   }
 
   /** Returns a copy in which these pods restart, too. */

@@ -48,11 +48,10 @@ public final class FirstStarts {
     Set<String> kept =
         nodes.nodes().stream()
             .map(NodePlan::name)
-            .filter(
-                node ->
-                    observed
-                        .all(PersistentVolumeClaim.class)
-                        .anyMatch(claim -> PodNames.isClaimOf(claim.getMetadata().getName(), node)))
+            .filter(node ->
+                observed
+                    .all(PersistentVolumeClaim.class)
+                    .anyMatch(claim -> PodNames.isClaimOf(claim.getMetadata().getName(), node)))
             .collect(Collectors.toSet());
     return Optional.of(kept).filter(names -> names.size() >= nodes.fewest());
   }

@@ -231,17 +231,15 @@ public final class OutdatedPods {
     return observed
         .like(pod)
         .map(Pod.class::cast)
-        .filter(
-            seen ->
-                Objects.equals(seen.getMetadata().getUid(), pod.getMetadata().getUid())
-                    && PodHealth.restarts(seen) > 0
-                    && (role != NodeRole.BROKER || !PodHealth.isReady(seen)))
+        .filter(seen ->
+            Objects.equals(seen.getMetadata().getUid(), pod.getMetadata().getUid())
+                && PodHealth.restarts(seen) > 0
+                && (role != NodeRole.BROKER || !PodHealth.isReady(seen)))
         .flatMap(seen -> observed.like(set))
         .map(there -> ((StatefulSet) there).getSpec().getTemplate().getMetadata().getAnnotations())
-        .filter(
-            had ->
-                isOutdated(pod.getMetadata().getName(), had, wanted)
-                    || startSettingsChanged(had, wanted))
+        .filter(had ->
+            isOutdated(pod.getMetadata().getName(), had, wanted)
+                || startSettingsChanged(had, wanted))
         .isPresent();
   }
 

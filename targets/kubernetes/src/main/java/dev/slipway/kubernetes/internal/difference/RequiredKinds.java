@@ -59,14 +59,13 @@ final class RequiredKinds {
                 + rendered.plan().name()
                 + "'",
             missing(unknown, "")
-                .map(
-                    kind ->
-                        MeshFinding.error(
-                            MeshCode.KIND_MISSING,
-                            "API server",
-                            kind + " is not served",
-                            kind + " is not served, but the policies of the mesh need this kind.",
-                            "install the mesh, or its custom resource definitions"))
+                .map(kind ->
+                    MeshFinding.error(
+                        MeshCode.KIND_MISSING,
+                        "API server",
+                        kind + " is not served",
+                        kind + " is not served, but the policies of the mesh need this kind.",
+                        "install the mesh, or its custom resource definitions"))
                 .toList())
         .orThrow();
   }
@@ -90,9 +89,8 @@ final class RequiredKinds {
 
   private List<String> findings(String type, String name, ExposureSpec exposure) {
     return missing(target.providers().of(exposure).kinds(), name)
-        .map(
-            kind ->
-                "%s %s (%s): the API server has no %s".formatted(type, name, exposure.kind(), kind))
+        .map(kind ->
+            "%s %s (%s): the API server has no %s".formatted(type, name, exposure.kind(), kind))
         .toList();
   }
 

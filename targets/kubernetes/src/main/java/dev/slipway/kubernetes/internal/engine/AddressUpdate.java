@@ -221,17 +221,16 @@ final class AddressUpdate {
     work.accept(reached);
     before
         .or(() -> whyNotComplete(reached))
-        .ifPresent(
-            why -> {
-              throw new NotReadyException(
-                  FailureCode.NODES_NOT_READY,
-                  "Cluster '"
-                      + reached.plan().name()
-                      + "': not every broker advertises its new address ("
-                      + why
-                      + ")\n  fix: repeat the call when all brokers are ready",
-                  List.of());
-            });
+        .ifPresent(why -> {
+          throw new NotReadyException(
+              FailureCode.NODES_NOT_READY,
+              "Cluster '"
+                  + reached.plan().name()
+                  + "': not every broker advertises its new address ("
+                  + why
+                  + ")\n  fix: repeat the call when all brokers are ready",
+              List.of());
+        });
   }
 
   /**

@@ -63,10 +63,9 @@ final class Approvals {
           FailureCode.TIMED_OUT,
           prefix + "the risks of the update are unknown, since ready brokers don't respond",
           changes.notCompared().stream()
-              .filter(
-                  part ->
-                      part.kind().hasTopics()
-                          && part.obstacle() != NotCompared.Obstacle.NO_READY_BROKER)
+              .filter(part ->
+                  part.kind().hasTopics()
+                      && part.obstacle() != NotCompared.Obstacle.NO_READY_BROKER)
               .toList(),
           "repeat the call when the brokers respond. If you accept that the update may delete records, pass Risk.Kind.DELETES_DATA to update(...)");
     }
@@ -109,11 +108,10 @@ final class Approvals {
       boolean hasKind = isAccepted.test(risk.kind());
       List<Delta> others =
           risk.deltas().stream()
-              .filter(
-                  delta ->
-                      !(hasKind && isOwn.test(delta))
-                          && !earlier.covers(
-                              delta, new Effect.Value(delta, Set.of(risk.code())).deletesRecords()))
+              .filter(delta ->
+                  !(hasKind && isOwn.test(delta))
+                      && !earlier.covers(
+                          delta, new Effect.Value(delta, Set.of(risk.code())).deletesRecords()))
               .toList();
       if ((StoredApprovals.STOPPING.contains(risk.kind())
               || risk.code() == RiskCode.RESTORED_ACLS

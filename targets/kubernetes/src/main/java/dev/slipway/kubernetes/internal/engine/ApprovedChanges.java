@@ -76,11 +76,8 @@ final class ApprovedChanges implements Acceptance {
     Map<RiskCode, List<Delta>> causes = new EnumMap<>(RiskCode.class);
     changes
         .risks()
-        .forEach(
-            risk ->
-                causes
-                    .computeIfAbsent(risk.code(), first -> new ArrayList<>())
-                    .addAll(risk.deltas()));
+        .forEach(risk ->
+            causes.computeIfAbsent(risk.code(), first -> new ArrayList<>()).addAll(risk.deltas()));
     this.values =
         new ListedValues(
             Stream.concat(changes.inKafka().stream(), context.settings.stream()).toList(), causes);

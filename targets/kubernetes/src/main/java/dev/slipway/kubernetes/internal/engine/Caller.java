@@ -86,11 +86,10 @@ record Caller(
 
   /** Returns the approval to store while reviewed changes are unfinished. */
   Optional<StoredApproval> toStore(Optional<Reviewed> reviewed) {
-    return approval.flatMap(
-        digest ->
-            reviewed
-                .flatMap(own -> own.changes.consent().approval())
-                .map(stored -> stored.with(digest)));
+    return approval.flatMap(digest ->
+        reviewed
+            .flatMap(own -> own.changes.consent().approval())
+            .map(stored -> stored.with(digest)));
   }
 
   /**
@@ -139,13 +138,12 @@ record Caller(
   private Set<Risk.Kind> acceptedKinds(ChangeSet changes) {
     return update
         .map(own -> own.request.accepted())
-        .or(
-            () ->
-                changes
-                    .consent()
-                    .approval()
-                    .filter(stored -> !stored.digests().isEmpty())
-                    .map(StoredApprovals::kinds))
+        .or(() ->
+            changes
+                .consent()
+                .approval()
+                .filter(stored -> !stored.digests().isEmpty())
+                .map(StoredApprovals::kinds))
         .orElse(Set.of());
   }
 
@@ -175,10 +173,9 @@ record Caller(
           StateField.UNFINISHED,
           update
               .map(own -> Unfinished.ofUpdate(id, finalizes, own.scope, requested.digests()))
-              .or(
-                  () ->
-                      Optional.of(
-                          Unfinished.ofDeployment(id, requested.digests(), context.approval()))));
+              .or(() ->
+                  Optional.of(
+                      Unfinished.ofDeployment(id, requested.digests(), context.approval()))));
     }
     new UnfinishedMarker(context.writer(), stage.plan()).set();
     LastStage.record(stage, state);

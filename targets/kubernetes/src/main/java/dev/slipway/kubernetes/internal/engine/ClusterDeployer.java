@@ -351,14 +351,13 @@ public final class ClusterDeployer {
    * Returns the changes that an earlier stage without work has checked, if it has seen this state.
    */
   private Optional<Caller.Reviewed> checkedIn(Optional<ClusterState> state) {
-    return checked.filter(
-        earlier ->
-            earlier
-                .difference()
-                .observed()
-                .state(spec.name())
-                .map(ClusterState::version)
-                .equals(state.map(ClusterState::version)));
+    return checked.filter(earlier ->
+        earlier
+            .difference()
+            .observed()
+            .state(spec.name())
+            .map(ClusterState::version)
+            .equals(state.map(ClusterState::version)));
   }
 
   private ClusterInspection inspect(Request request, DesiredState stage, Difference difference) {
@@ -396,11 +395,10 @@ public final class ClusterDeployer {
     boolean createsNamespaces = !difference.of(Step.Kind.NAMESPACES).isEmpty();
     Optional<Caller.Reviewed> early =
         checkedIn(planned)
-            .or(
-                () ->
-                    begun.isEmpty() && createsNamespaces
-                        ? review(request, stage, difference)
-                        : Optional.empty());
+            .or(() ->
+                begun.isEmpty() && createsNamespaces
+                    ? review(request, stage, difference)
+                    : Optional.empty());
     DeploymentSteps.createNamespaces(context.with(context.target().comparing(request)), difference);
     new Preconditions(context).requireAccepted(difference);
     Optional<Locked> locked = call.orElseThrow().tryLock(context.tracker());

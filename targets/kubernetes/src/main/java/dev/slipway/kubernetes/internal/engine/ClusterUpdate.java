@@ -76,11 +76,10 @@ public final class ClusterUpdate {
       Set<Risk.Kind> accepted) {
     UpdateRequest.Origin origin = new UpdateRequest.Origin(key, change);
     // A repeated change would stop for its own caller in the queue of the Lease.
-    call.awaitUpdates(
-        earlier ->
-            earlier instanceof UpdateRequest other
-                && other.isUnchanged()
-                && origin.mayBe(other.origin()));
+    call.awaitUpdates(earlier ->
+        earlier instanceof UpdateRequest other
+            && other.isUnchanged()
+            && origin.mayBe(other.origin()));
     return runUnderLease(
         call.reportedAs("Update").target(),
         update -> {
@@ -198,11 +197,10 @@ public final class ClusterUpdate {
       ClusterPlan planned = Planner.adopt(next, KubernetesFacts.builder().build());
       Optional<RolloutScope> scope =
           RolloutScopes.of(request, request.continues(pending), state, deployed, planned);
-      scope.ifPresent(
-          some ->
-              target
-                  .skipped()
-                  .addAll(SkippedEntities.of(pending.without(some.changed())), context.tracker()));
+      scope.ifPresent(some ->
+          target
+              .skipped()
+              .addAll(SkippedEntities.of(pending.without(some.changed())), context.tracker()));
       locked.recordSteps(List.of());
       ClusterDeployer.update(
           context,

@@ -93,12 +93,11 @@ public final class Deletion {
 
   /** Returns the changes that the deletion would make, without making them. */
   public ChangeSet changes() {
-    return execute(
-        requests -> {
-          DeletionPlan running = observe(requests);
-          requireKeptVolumes(running);
-          return running.changes();
-        });
+    return execute(requests -> {
+      DeletionPlan running = observe(requests);
+      requireKeptVolumes(running);
+      return running.changes();
+    });
   }
 
   /** Deletes the cluster, and returns when its pods are gone. */
@@ -318,11 +317,10 @@ public final class Deletion {
     List<Supplier<Object>> deletions = new ArrayList<>();
     for (Pod pod : pods) {
       long seconds = Math.min(maxGraceSeconds, pod.getSpec().getTerminationGracePeriodSeconds());
-      deletions.add(
-          () -> {
-            writer.delete(pod, seconds);
-            return pod;
-          });
+      deletions.add(() -> {
+        writer.delete(pod, seconds);
+        return pod;
+      });
     }
     requests.atOnce(deletions);
   }

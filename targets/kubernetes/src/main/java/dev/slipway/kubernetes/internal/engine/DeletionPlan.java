@@ -108,12 +108,11 @@ record DeletionPlan(
     Set<ResourceRef> removed = changes().objects().getOrDefault(Action.REMOVE, Set.of());
     return Acceptance.deleting(
             object -> !Acceptance.holdsData(object) || removed.contains(ResourceRef.of(object)))
-        .or(
-            effect ->
-                effect instanceof Effect.Value value
-                    && value.delta().subject() instanceof Subject.Settings
-                    && value.delta().after().isEmpty()
-                    && !value.deletesRecords());
+        .or(effect ->
+            effect instanceof Effect.Value value
+                && value.delta().subject() instanceof Subject.Settings
+                && value.delta().after().isEmpty()
+                && !value.deletesRecords());
   }
 
   /** Returns the steps of the deletion, in order. */
@@ -136,12 +135,11 @@ record DeletionPlan(
     List<ChangeItem> kept =
         left(made.stream())
             .filter(namespace -> !foreign(namespace).isEmpty())
-            .map(
-                namespace ->
-                    ChangeItem.of(
-                        Action.KEEP,
-                        namespace,
-                        ChangeReason.NOT_EMPTY.of(ShortList.of(foreign(namespace), MAX_NAMES))))
+            .map(namespace ->
+                ChangeItem.of(
+                    Action.KEEP,
+                    namespace,
+                    ChangeReason.NOT_EMPTY.of(ShortList.of(foreign(namespace), MAX_NAMES))))
             .toList();
     return kept.isEmpty()
         ? Optional.empty()
@@ -223,9 +221,8 @@ record DeletionPlan(
                 List.of(ChangeReason.CREATED_FOR_CLUSTER.of()),
                 left(
                     made.stream()
-                        .filter(
-                            namespace ->
-                                !keepsVolumes(namespace) && foreign(namespace).isEmpty()))))
+                        .filter(namespace ->
+                            !keepsVolumes(namespace) && foreign(namespace).isEmpty()))))
         .flatMap(Optional::stream)
         .toList();
   }

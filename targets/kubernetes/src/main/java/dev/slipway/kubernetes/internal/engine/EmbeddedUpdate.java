@@ -87,12 +87,11 @@ public final class EmbeddedUpdate {
     ClusterStatus status =
         cluster
             .status()
-            .orElseThrow(
-                () ->
-                    new ApplyException(
-                        FailureCode.NOT_FOUND,
-                        named.prefix()
-                            + "the embedded cluster is closed\n  fix: deploy the cluster again"));
+            .orElseThrow(() ->
+                new ApplyException(
+                    FailureCode.NOT_FOUND,
+                    named.prefix()
+                        + "the embedded cluster is closed\n  fix: deploy the cluster again"));
     ClusterRef own = ClusterRef.of(status.plan().spec());
     if (!own.equals(named)) {
       throw new ApplyException(

@@ -167,11 +167,10 @@ final class EntityChanges {
       Map<String, String> used = new HashMap<>();
       broker.forEach((name, setting) -> used.put(name, setting.value()));
       deleted.stream()
-          .filter(
-              change ->
-                  !defaults
-                      .inherited(change.path(), used)
-                      .equals(defaults.inherited(change.path(), planned)))
+          .filter(change ->
+              !defaults
+                  .inherited(change.path(), used)
+                  .equals(defaults.inherited(change.path(), planned)))
           .forEach(change -> differing.add(change.path() + " of topic " + change.subject().name()));
     }
     Findings.requireNone(
@@ -236,18 +235,14 @@ final class EntityChanges {
     Statement why = ChangeReason.INTERRUPTED_UPDATE.of();
     interrupted
         .topicsIn(next)
-        .forEach(
-            topic ->
-                ofTopics.putIfAbsent(
-                    topic.name(),
-                    ChangeItem.of(Action.PATCH, ChangeSubject.topic(topic.name()), why)));
+        .forEach(topic ->
+            ofTopics.putIfAbsent(
+                topic.name(), ChangeItem.of(Action.PATCH, ChangeSubject.topic(topic.name()), why)));
     interrupted
         .users()
-        .forEach(
-            user ->
-                ofUsers.add(
-                    ChangeItem.of(
-                        Action.PATCH, new ChangeSubject.Named("User", "User " + user), why)));
+        .forEach(user ->
+            ofUsers.add(
+                ChangeItem.of(Action.PATCH, new ChangeSubject.Named("User", "User " + user), why)));
     return new ChangeSet(
         Stream.of(
                 new ChangeStep(Step.Kind.OBJECTS, "", objects.changes()),

@@ -196,11 +196,10 @@ final class EntityObjects {
   private List<HasMetadata> obsolete(Set<String> users, List<HasMetadata> existing) {
     ExistingObjects planned = ExistingObjects.of(wanted(users));
     return existing.stream()
-        .filter(
-            secret ->
-                planned.like(secret).isEmpty()
-                    && Ownership.isOf(cluster.name(), secret)
-                    && !Ownership.isCopy(secret))
+        .filter(secret ->
+            planned.like(secret).isEmpty()
+                && Ownership.isOf(cluster.name(), secret)
+                && !Ownership.isCopy(secret))
         .toList();
   }
 
@@ -217,16 +216,15 @@ final class EntityObjects {
         .requests()
         .atOnce(
             secretNames(rendered.plan(), users).stream()
-                .<Supplier<Optional<HasMetadata>>>map(
-                    name ->
-                        () ->
-                            Optional.ofNullable(
-                                context
-                                    .client()
-                                    .secrets()
-                                    .inNamespace(cluster.namespace())
-                                    .withName(name)
-                                    .get()))
+                .<Supplier<Optional<HasMetadata>>>map(name ->
+                    () ->
+                        Optional.ofNullable(
+                            context
+                                .client()
+                                .secrets()
+                                .inNamespace(cluster.namespace())
+                                .withName(name)
+                                .get()))
                 .toList())
         .stream()
         .flatMap(Optional::stream)

@@ -103,11 +103,10 @@ final class EntityUpdate {
               ? request.next()
               : request.changed().copy(request.next(), stored);
       return EntityPlanner.plan(deployed, next, KubernetesFacts.builder().deployed(stored).build())
-          .map(
-              plan -> {
-                access.updatePlan(plan);
-                return run(deployed, access, admin);
-              });
+          .map(plan -> {
+            access.updatePlan(plan);
+            return run(deployed, access, admin);
+          });
     }
   }
 
@@ -217,11 +216,10 @@ final class EntityUpdate {
     }
     retry(() -> store(writes, own, changes, requested));
     apply(writes, all);
-    retry(
-        () -> {
-          forgetRecords(writing.state(), all, others);
-          writes.objects.setPending(others);
-        });
+    retry(() -> {
+      forgetRecords(writing.state(), all, others);
+      writes.objects.setPending(others);
+    });
     return changes.withWarnings(target.skipped().after(changes.warnings()));
   }
 
@@ -285,11 +283,10 @@ final class EntityUpdate {
   private void apply(Writes writes, Entities all) {
     try {
       // Topics come first, since their users could create them with the defaults of the brokers.
-      retry(
-          () -> {
-            applyTopics(writes, all);
-            applyUsers(writes, all.users());
-          });
+      retry(() -> {
+        applyTopics(writes, all);
+        applyUsers(writes, all.users());
+      });
     } catch (RuntimeException e) {
       RuntimeException failure =
           e instanceof IllegalStateException ofKafka
@@ -317,10 +314,9 @@ final class EntityUpdate {
       tracker.beginAnew();
     }
     all.topicsIn(writes.access.plan())
-        .forEach(
-            topic ->
-                tracker.report(
-                    "topics", "topic " + topic.name() + " " + inKafka.outcome(topic.name())));
+        .forEach(topic ->
+            tracker.report(
+                "topics", "topic " + topic.name() + " " + inKafka.outcome(topic.name())));
   }
 
   private void applyUsers(Writes writes, Set<String> users) {

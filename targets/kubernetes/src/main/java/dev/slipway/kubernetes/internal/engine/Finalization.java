@@ -30,9 +30,8 @@ final class Finalization {
     return (usesKraft(next) && !usesKraft(current))
         || !next.migration().equals(current.migration())
         || BrokerProtocol.of(current.kafka())
-            .flatMap(
-                before ->
-                    BrokerProtocol.of(next.kafka()).filter(after -> after.compareTo(before) > 0))
+            .flatMap(before ->
+                BrokerProtocol.of(next.kafka()).filter(after -> after.compareTo(before) > 0))
             .isPresent();
   }
 

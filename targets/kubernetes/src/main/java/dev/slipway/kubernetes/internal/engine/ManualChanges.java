@@ -133,13 +133,12 @@ final class ManualChanges {
             Stream.concat(
                     topics.stream().map(topic -> SkippedEntities.topic(topic, reason, fix)),
                     users.stream()
-                        .map(
-                            user ->
-                                SkippedEntities.user(
-                                    PrintableText.escaped(user),
-                                    reason,
-                                    fix
-                                        + ". To end the lock-out of a removed user, delete its DENY ACLs with kafka-acls.sh")))
+                        .map(user ->
+                            SkippedEntities.user(
+                                PrintableText.escaped(user),
+                                reason,
+                                fix
+                                    + ". To end the lock-out of a removed user, delete its DENY ACLs with kafka-acls.sh")))
                 .toList(),
             tracker);
   }

@@ -77,15 +77,14 @@ public final class PartitionRecovery {
       List<String> unread = new ArrayList<>();
       choice
           .undecided()
-          .forEach(
-              (broker, own) ->
-                  unread.add(
-                      "broker %d may have the latest records of %s, but its logs can't be read: %s"
-                          .formatted(
-                              broker,
-                              ShortList.of(
-                                  own.stream().map(PartitionReplicas::name).toList(), MAX_NAMES),
-                              errors.get(broker))));
+          .forEach((broker, own) ->
+              unread.add(
+                  "broker %d may have the latest records of %s, but its logs can't be read: %s"
+                      .formatted(
+                          broker,
+                          ShortList.of(
+                              own.stream().map(PartitionReplicas::name).toList(), MAX_NAMES),
+                          errors.get(broker))));
       Map<PartitionReplicas, Integer> leaders = choice.leaders();
       admin.replicas().electUnclean(leaders);
       List<String> names = leaders.keySet().stream().map(PartitionReplicas::name).sorted().toList();
@@ -130,13 +129,12 @@ public final class PartitionRecovery {
                 .inNamespace(PodNames.namespace(plan, NodeRole.BROKER)));
 
     return plan.brokers().stream()
-        .filter(
-            broker ->
-                !(NodeStorage.of(plan.spec().kafka()) instanceof StorageSpec.Persistent)
-                    || VolumeSpread.hasVolume(broker.name(), claims.stream())
-                    || Optional.ofNullable(watch.pods().get(broker.name()))
-                        .filter(pod -> PodHealth.runs(pod) && !pod.isMarkedForDeletion())
-                        .isPresent())
+        .filter(broker ->
+            !(NodeStorage.of(plan.spec().kafka()) instanceof StorageSpec.Persistent)
+                || VolumeSpread.hasVolume(broker.name(), claims.stream())
+                || Optional.ofNullable(watch.pods().get(broker.name()))
+                    .filter(pod -> PodHealth.runs(pod) && !pod.isMarkedForDeletion())
+                    .isPresent())
         .map(BrokerPlan::id)
         .collect(Collectors.toCollection(TreeSet::new));
   }

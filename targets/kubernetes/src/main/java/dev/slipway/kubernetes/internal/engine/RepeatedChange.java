@@ -36,23 +36,21 @@ final class RepeatedChange {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     Thread worker =
         CallThreads.factory("slipway-update")
-            .newThread(
-                () -> {
-                  try {
-                    result.complete(work.get());
-                  } catch (RuntimeException | Error e) {
-                    result.completeExceptionally(e);
-                  } finally {
-                    ended.complete(true);
-                  }
-                });
+            .newThread(() -> {
+              try {
+                result.complete(work.get());
+              } catch (RuntimeException | Error e) {
+                result.completeExceptionally(e);
+              } finally {
+                ended.complete(true);
+              }
+            });
     target.admission().log().onChange(turn::noteWrite);
-    locked.ifOthersWait(
-        () -> {
-          if (turn.isOver()) {
-            result.completeExceptionally(stopped(cluster));
-          }
-        });
+    locked.ifOthersWait(() -> {
+      if (turn.isOver()) {
+        result.completeExceptionally(stopped(cluster));
+      }
+    });
     worker.start();
     try {
       return Deadline.never().await(result);

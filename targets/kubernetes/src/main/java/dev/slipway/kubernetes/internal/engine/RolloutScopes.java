@@ -53,25 +53,23 @@ final class RolloutScopes {
             .orElse(Optional.of(RolloutScope.NONE));
     return former
         .filter(any -> !losesMetadataByRestart(deployed))
-        .map(
-            earlier ->
-                new RolloutScope(
-                    earlier
-                        .changed()
-                        .with(request.changed())
-                        .with(continued)
-                        .with(Entities.usersBetween(deployed, next)),
-                    earlier.edited().with(request.identifiers()),
-                    earlier.hasAllUsers()
-                        || !request
-                            .current()
-                            .security()
-                            .map(SecuritySpec::deleteOtherUsers)
-                            .equals(request.next().security().map(SecuritySpec::deleteOtherUsers)),
-                    Stream.concat(earlier.shared().stream(), sharedBetween(deployed, next))
-                        .collect(Collectors.toSet()),
-                    earlier.hasDefaultReplicas()
-                        || !replication(deployed).equals(replication(next))));
+        .map(earlier ->
+            new RolloutScope(
+                earlier
+                    .changed()
+                    .with(request.changed())
+                    .with(continued)
+                    .with(Entities.usersBetween(deployed, next)),
+                earlier.edited().with(request.identifiers()),
+                earlier.hasAllUsers()
+                    || !request
+                        .current()
+                        .security()
+                        .map(SecuritySpec::deleteOtherUsers)
+                        .equals(request.next().security().map(SecuritySpec::deleteOtherUsers)),
+                Stream.concat(earlier.shared().stream(), sharedBetween(deployed, next))
+                    .collect(Collectors.toSet()),
+                earlier.hasDefaultReplicas() || !replication(deployed).equals(replication(next))));
   }
 
   /** Checks whether one node without a volume has all topics and users. */
@@ -95,18 +93,17 @@ final class RolloutScopes {
     Map<String, Set<Object>> options = new HashMap<>();
     plan.spec()
         .security()
-        .ifPresent(
-            security -> {
-              options.put(SharedPermissions.EVERY_USER, new HashSet<>(security.acls()));
-              List<UserPlan> users = PlannedUsers.of(plan);
-              for (QuotaSpec quota : security.quotas()) {
-                QuotaEntity entity = QuotaEntity.of(quota, users);
-                options
-                    .computeIfAbsent(
-                        entity.onlyUser().orElseGet(entity::word), first -> new HashSet<>())
-                    .add(quota);
-              }
-            });
+        .ifPresent(security -> {
+          options.put(SharedPermissions.EVERY_USER, new HashSet<>(security.acls()));
+          List<UserPlan> users = PlannedUsers.of(plan);
+          for (QuotaSpec quota : security.quotas()) {
+            QuotaEntity entity = QuotaEntity.of(quota, users);
+            options
+                .computeIfAbsent(
+                    entity.onlyUser().orElseGet(entity::word), first -> new HashSet<>())
+                .add(quota);
+          }
+        });
     return options;
   }
 
@@ -127,12 +124,11 @@ final class RolloutScopes {
    */
   static Set<String> unnamedPrincipals(ClusterState state, ClusterPlan plan) {
     Set<String> principals = new TreeSet<>(state.read(StateField.PRINCIPALS));
-    principals.removeIf(
-        principal ->
-            QuotaEntity.isWord(principal)
-                || !(principal.equals(UserPlan.ANONYMOUS)
-                    || principal.contains(":")
-                    || principal.contains("=")));
+    principals.removeIf(principal ->
+        QuotaEntity.isWord(principal)
+            || !(principal.equals(UserPlan.ANONYMOUS)
+                || principal.contains(":")
+                || principal.contains("=")));
     PlannedUsers.of(plan).forEach(user -> principals.remove(user.principal()));
     return principals;
   }

@@ -50,10 +50,9 @@ final class SpecifiedChanges implements Acceptance {
     }
     if (subject instanceof Subject.Password) {
       return PlannedUsers.of(plan).stream()
-          .noneMatch(
-              user ->
-                  subject.name().equals("User:" + user.name())
-                      && user.authentications().contains(Authentication.SCRAM_SHA_512));
+          .noneMatch(user ->
+              subject.name().equals("User:" + user.name())
+                  && user.authentications().contains(Authentication.SCRAM_SHA_512));
     }
     if (subject instanceof Subject.Settings) {
       // Without its dynamic value, a broker has that of its file.

@@ -53,28 +53,25 @@ final class TlsProxy implements ProxyProtocol {
     String own =
         admin
             .find(MutualTls.ADMIN + Credentials.CERTIFICATE)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "port forwarding needs the cluster's admin certificate, which has not been issued yet"));
+            .orElseThrow(() ->
+                new IOException(
+                    "port forwarding needs the cluster's admin certificate, which has not been issued yet"));
     TlsStream client =
         TlsStream.accept(
             from,
             Pem.context(
                 admin
                     .find(SecurityPlan.ALL_CAS)
-                    .orElseThrow(
-                        () ->
-                            new IOException(
-                                "port forwarding found no CA certificate in the cluster's Secrets")),
+                    .orElseThrow(() ->
+                        new IOException(
+                            "port forwarding found no CA certificate in the cluster's Secrets")),
                 own));
     String ofClient =
         client
             .peerName()
-            .flatMap(
-                user ->
-                    (user.equals(MutualTls.ADMIN) ? admin : credentials.apply(user))
-                        .find(user + Credentials.CERTIFICATE))
+            .flatMap(user ->
+                (user.equals(MutualTls.ADMIN) ? admin : credentials.apply(user))
+                    .find(user + Credentials.CERTIFICATE))
             .orElse("");
     return new Streams(
         client,

@@ -78,9 +78,8 @@ public record CredentialSecrets(SecurityPlan plan) {
     secrets.put(ofCas(), NodeRole.BROKER);
     plan.allUsers().forEach(user -> secrets.put(ofUser(user.name()), NodeRole.BROKER));
     plan.tlsListeners()
-        .forEach(
-            listener ->
-                ofCertManager(listener).ifPresent(name -> secrets.put(name, NodeRole.BROKER)));
+        .forEach(listener ->
+            ofCertManager(listener).ifPresent(name -> secrets.put(name, NodeRole.BROKER)));
     Map<NodeRole, WorkloadContribution> pods = new EnumMap<>(NodeRole.class);
     for (WorkloadPlan workload : plan.cluster().workloads()) {
       String secret = ofNodes(workload.role());
@@ -100,15 +99,14 @@ public record CredentialSecrets(SecurityPlan plan) {
     }
     return new Contribution(
         secrets.entrySet().stream()
-            .<HasMetadata>map(
-                secret ->
-                    new SecretBuilder()
-                        .withMetadata(context.metadata(secret.getValue(), secret.getKey()))
-                        .editMetadata()
-                        .addToLabels(LABEL, "true")
-                        .endMetadata()
-                        .withType("Opaque")
-                        .build())
+            .<HasMetadata>map(secret ->
+                new SecretBuilder()
+                    .withMetadata(context.metadata(secret.getValue(), secret.getKey()))
+                    .editMetadata()
+                    .addToLabels(LABEL, "true")
+                    .endMetadata()
+                    .withType("Opaque")
+                    .build())
             .toList(),
         pods);
   }

@@ -40,12 +40,11 @@ public final class DataValidation {
     boolean isDynamic =
         plan.quorum().find(QuorumPlan.Kraft.class).filter(QuorumPlan.Kraft::canChange).isPresent();
     return plan.workloads().stream()
-        .filter(
-            nodes ->
-                nodes.role() == NodeRole.ZOOKEEPER
-                    || (isDynamic
-                        && nodes.roles().contains(NodeRole.CONTROLLER)
-                        && nodes.asked().storage() instanceof StorageSpec.Persistent))
+        .filter(nodes ->
+            nodes.role() == NodeRole.ZOOKEEPER
+                || (isDynamic
+                    && nodes.roles().contains(NodeRole.CONTROLLER)
+                    && nodes.asked().storage() instanceof StorageSpec.Persistent))
         .toList();
   }
 

@@ -18,15 +18,12 @@ public final class DefaultHeap {
   public static Optional<DataSize> of(ResourcesSpec resources) {
     return resources
         .heap()
-        .or(
-            () ->
-                resources
-                    .memory()
-                    .or(resources::memoryRequest)
-                    .map(
-                        memory ->
-                            new DataSize(
-                                Math.min(MAX_SIZE.bytes(), half(memory.bytes()).bytes()))));
+        .or(() ->
+            resources
+                .memory()
+                .or(resources::memoryRequest)
+                .map(memory ->
+                    new DataSize(Math.min(MAX_SIZE.bytes(), half(memory.bytes()).bytes()))));
   }
 
   /** Returns half of a number of bytes. */

@@ -174,22 +174,21 @@ public final class DynamicConfigParts {
     files.entrySet().stream()
         .filter(file -> isOfKafka(file.getKey()))
         .findFirst()
-        .ifPresent(
-            file -> {
-              List<String> lines = file.getValue().lines().sorted().toList();
-              annotations.put(
-                  Labels.DYNAMIC_SETTINGS,
-                  lines.stream()
-                      .filter(this::isDynamic)
-                      .map(line -> line.substring(0, line.indexOf('=')))
-                      .collect(Collectors.joining(" ")));
-              annotations.put(LiveSettings.ANNOTATION, digest.apply(byRestart(lines).toString()));
-              annotations.put(
-                  Labels.COPIES,
-                  lines.stream()
-                      .filter(line -> isReplicaDefault(file.getKey(), line))
-                      .collect(Collectors.joining(" ")));
-            });
+        .ifPresent(file -> {
+          List<String> lines = file.getValue().lines().sorted().toList();
+          annotations.put(
+              Labels.DYNAMIC_SETTINGS,
+              lines.stream()
+                  .filter(this::isDynamic)
+                  .map(line -> line.substring(0, line.indexOf('=')))
+                  .collect(Collectors.joining(" ")));
+          annotations.put(LiveSettings.ANNOTATION, digest.apply(byRestart(lines).toString()));
+          annotations.put(
+              Labels.COPIES,
+              lines.stream()
+                  .filter(line -> isReplicaDefault(file.getKey(), line))
+                  .collect(Collectors.joining(" ")));
+        });
     annotations.values().removeIf(String::isEmpty);
     return annotations;
   }

@@ -115,16 +115,14 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
             .clusterId()
             .filter(id -> cluster.usesKraft(workload.role()))
             .map(id -> StartScript.formatting(id, workload.folder(), membership(workload)))
-            .or(
-                () ->
-                    readsNodeAddress
-                        ? Optional.of(StartScript.persisting(first.config()))
-                        : Optional.empty())
-            .or(
-                () ->
-                    before.isEmpty() && guard.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(StartScript.plain()))
+            .or(() ->
+                readsNodeAddress
+                    ? Optional.of(StartScript.persisting(first.config()))
+                    : Optional.empty())
+            .or(() ->
+                before.isEmpty() && guard.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(StartScript.plain()))
             .map(script -> script.after(before))
             .map(script -> guard.map(script::beginningWith).orElse(script)),
         KafkaLogging.of(cluster.versionOf(workload.plan())));
@@ -187,12 +185,11 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
   @Override
   public List<String> command() {
     List<String> command = new ArrayList<>();
-    script.ifPresent(
-        start -> {
-          command.add("/bin/bash");
-          command.add(ContainerLayout.CONFIG_FOLDER + "/" + StartScript.FILE);
-          command.addAll(start.arguments());
-        });
+    script.ifPresent(start -> {
+      command.add("/bin/bash");
+      command.add(ContainerLayout.CONFIG_FOLDER + "/" + StartScript.FILE);
+      command.addAll(start.arguments());
+    });
     command.add(SERVER_START);
     return command;
   }

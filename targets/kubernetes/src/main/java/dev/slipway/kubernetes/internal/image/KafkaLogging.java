@@ -93,21 +93,20 @@ record KafkaLogging(String file, String text, String property) {
               ? List.of("log4j.appender.stdout.layout=" + NodeAgent.JSON_LAYOUT)
               : JSON_OF_LOG4J_2);
     }
-    levels.forEach(
-        (logger, level) -> {
-          if (isLog4j1()) {
-            lines.add("log4j.logger." + logger + "=" + level);
-          } else {
-            // A later line with the same key replaces the level of a logger that the file has.
-            String key =
-                lines.stream()
-                    .filter(line -> line.startsWith("logger.") && line.endsWith(".name=" + logger))
-                    .map(line -> line.substring(0, line.indexOf(".name=")))
-                    .findFirst()
-                    .orElse("logger.own" + lines.size());
-            lines.addAll(List.of(key + ".name=" + logger, key + ".level=" + level));
-          }
-        });
+    levels.forEach((logger, level) -> {
+      if (isLog4j1()) {
+        lines.add("log4j.logger." + logger + "=" + level);
+      } else {
+        // A later line with the same key replaces the level of a logger that the file has.
+        String key =
+            lines.stream()
+                .filter(line -> line.startsWith("logger.") && line.endsWith(".name=" + logger))
+                .map(line -> line.substring(0, line.indexOf(".name=")))
+                .findFirst()
+                .orElse("logger.own" + lines.size());
+        lines.addAll(List.of(key + ".name=" + logger, key + ".level=" + level));
+      }
+    });
     return String.join("\n", lines) + "\n";
   }
 

@@ -62,10 +62,9 @@ public final class LiveSettings {
     Map<String, String> others = new TreeMap<>(dynamic);
     others
         .entrySet()
-        .removeIf(
-            setting ->
-                isHarmless(setting.getKey())
-                    || (THREADS.contains(setting.getKey()) && areFewThreads(setting.getValue())));
+        .removeIf(setting ->
+            isHarmless(setting.getKey())
+                || (THREADS.contains(setting.getKey()) && areFewThreads(setting.getValue())));
     return others;
   }
 

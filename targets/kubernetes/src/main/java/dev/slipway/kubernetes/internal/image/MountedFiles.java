@@ -31,12 +31,11 @@ public record MountedFiles(List<HasMetadata> objects, Map<String, String> incomp
     Map<String, String> files = new TreeMap<>();
     Set<String> mounted = mounted(template);
     String own = workload.getMetadata().getName();
-    incomplete.forEach(
-        (file, text) -> {
-          if (file.startsWith(own + "-")) {
-            files.put(file, text);
-          }
-        });
+    incomplete.forEach((file, text) -> {
+      if (file.startsWith(own + "-")) {
+        files.put(file, text);
+      }
+    });
     for (HasMetadata object : objects) {
       String name = object.getMetadata().getName();
       boolean beside =

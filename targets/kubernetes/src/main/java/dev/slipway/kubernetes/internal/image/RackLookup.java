@@ -28,16 +28,17 @@ public final class RackLookup {
 
   private static final String SCRIPT =
       """
-        trap exit TERM
-        rack=${NODE_RACK:-} last=%s/slipway-rack
-        until [ -n "$rack" ]; do
-          rack=$(sed -n "s/^$NODE_NAME //p" %s 2>/dev/null || true)
-          [ -n "$rack" ] || [ ! -s "$last" ] || rack=$(<"$last")
-          [ -n "$rack" ] || { echo "ERROR The rack of node $NODE_NAME is unknown: waiting for deploy or maintain"; sleep 2; }
-        done
-        trap - TERM
-        echo "$rack" >"$last"
-        set -- "$@" --override "broker.rack=$rack\"""";
+      trap exit TERM
+      rack=${NODE_RACK:-} last=%s/slipway-rack
+      until [ -n "$rack" ]; do
+        rack=$(sed -n "s/^$NODE_NAME //p" %s 2>/dev/null || true)
+        [ -n "$rack" ] || [ ! -s "$last" ] || rack=$(<"$last")
+        [ -n "$rack" ] || { echo "ERROR The rack of node $NODE_NAME is unknown: waiting for deploy or maintain"; sleep 2; }
+      done
+      trap - TERM
+      echo "$rack" >"$last"
+      set -- "$@" --override "broker.rack=$rack\"\
+      """;
 
   private RackLookup() {}
 

@@ -61,18 +61,13 @@ public final class StartDefaults {
   public static void addTo(List<HasMetadata> objects, ClusterPlan plan) {
     for (WorkloadPlan nodes : plan.workloads()) {
       pods(objects, nodes.name())
-          .forEach(
-              pod ->
-                  container(pod, nodes.role().word())
-                      .ifPresent(
-                          node -> {
-                            replaceImage(node, nodes.image(), ImageRegistry.of(nodes, plan.spec()));
-                            addVariables(
-                                node,
-                                nodes.role(),
-                                pod,
-                                PUBLIC_IMAGE.matcher(nodes.image()).matches());
-                          }));
+          .forEach(pod ->
+              container(pod, nodes.role().word())
+                  .ifPresent(node -> {
+                    replaceImage(node, nodes.image(), ImageRegistry.of(nodes, plan.spec()));
+                    addVariables(
+                        node, nodes.role(), pod, PUBLIC_IMAGE.matcher(nodes.image()).matches());
+                  }));
     }
     for (CompanionPlan workload : plan.companions()) {
       String image = ImageRegistry.of(workload, plan.spec().monitoring().orElseThrow());
@@ -153,10 +148,9 @@ public final class StartDefaults {
       container.getCommand().replaceAll(part -> part.replace(ZOOKEEPER_HEAP, ""));
       container
           .getEnv()
-          .removeIf(
-              variable ->
-                  List.of(GRACE, MEMORY).contains(variable.getName())
-                      || List.of(KAFKA_JMX, KAFKA_HEAP, ZOOKEEPER_JMX).contains(variable));
+          .removeIf(variable ->
+              List.of(GRACE, MEMORY).contains(variable.getName())
+                  || List.of(KAFKA_JMX, KAFKA_HEAP, ZOOKEEPER_JMX).contains(variable));
     }
     return copy;
   }

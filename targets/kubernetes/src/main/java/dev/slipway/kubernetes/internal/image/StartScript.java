@@ -275,12 +275,8 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
   static String members(QuorumPlan.Kraft quorum) {
     String id = quorum.clusterId().orElse("");
     return quorum.members().stream()
-        .map(
-            member ->
-                member
-                    + ":"
-                    + String.format(Locale.ROOT, "%05d", member.id())
-                    + directorySuffix(id))
+        .map(member ->
+            member + ":" + String.format(Locale.ROOT, "%05d", member.id()) + directorySuffix(id))
         .collect(Collectors.joining(","));
   }
 

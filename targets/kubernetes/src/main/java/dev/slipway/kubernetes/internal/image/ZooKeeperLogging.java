@@ -28,10 +28,9 @@ final class ZooKeeperLogging {
     String root = Objects.requireNonNullElse(levels.remove("root"), "INFO");
     String loggers =
         levels.entrySet().stream()
-            .map(
-                logger ->
-                    "<logger name=\"%s\" level=\"%s\"/>\n  "
-                        .formatted(logger.getKey(), logger.getValue()))
+            .map(logger ->
+                "<logger name=\"%s\" level=\"%s\"/>\n  "
+                    .formatted(logger.getKey(), logger.getValue()))
             .collect(Collectors.joining());
     String text =
         plain().replace("<root level=\"INFO\">", loggers + "<root level=\"" + root + "\">");

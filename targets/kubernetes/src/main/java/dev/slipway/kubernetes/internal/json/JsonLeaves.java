@@ -105,13 +105,12 @@ public final class JsonLeaves {
         .filter(path -> !Objects.equals(before.get(path), after.get(path)))
         .distinct()
         .sorted(Comparator.comparing(FieldPath::unquoted).thenComparing(FieldPath::toString))
-        .map(
-            path ->
-                new ValueChange(
-                    ValueChange.Kind.FIELD,
-                    path,
-                    Optional.ofNullable(before.get(path)),
-                    Optional.ofNullable(after.get(path))))
+        .map(path ->
+            new ValueChange(
+                ValueChange.Kind.FIELD,
+                path,
+                Optional.ofNullable(before.get(path)),
+                Optional.ofNullable(after.get(path))))
         .toList();
   }
 }

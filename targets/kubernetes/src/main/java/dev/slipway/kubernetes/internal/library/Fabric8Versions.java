@@ -79,12 +79,11 @@ public final class Fabric8Versions {
             "com.fasterxml.jackson.core",
             "jackson-annotations",
             "com/fasterxml/jackson/annotation/JsonProperty.class")
-        .ifPresent(
-            annotations ->
-                require(
-                    annotations,
-                    MIN_ANNOTATIONS,
-                    reason + ", so set a later version in the dependency management"));
+        .ifPresent(annotations ->
+            require(
+                annotations,
+                MIN_ANNOTATIONS,
+                reason + ", so set a later version in the dependency management"));
   }
 
   private static void require(Artifact artifact, Version minVersion, String fix) {

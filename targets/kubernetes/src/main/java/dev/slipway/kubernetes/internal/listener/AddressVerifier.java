@@ -105,10 +105,9 @@ public final class AddressVerifier {
   void requireBeforeRestart(Map<Integer, BrokerListeners> running) {
     for (ListenerPlan listener : plan.listeners()) {
       if (listener.opensOutside() && replacesReachableAddress(listener, running)) {
-        running.forEach(
-            (broker, now) ->
-                planned(broker, listener)
-                    .ifPresent(address -> proveIfOpen(broker, now, listener, address)));
+        running.forEach((broker, now) ->
+            planned(broker, listener)
+                .ifPresent(address -> proveIfOpen(broker, now, listener, address)));
       }
     }
   }
@@ -122,14 +121,13 @@ public final class AddressVerifier {
   public void keepReachable(BrokerPlan broker, Runnable restart) {
     Map<ListenerPlan, Endpoint> reached = findReachable(broker);
     restart.run();
-    reached.forEach(
-        (listener, address) ->
-            prove(
-                broker.id(),
-                listener,
-                address,
-                admitsAdmin(listener),
-                ". The address worked before the broker's restart, so the next broker was not restarted\n  fix: repair the load balancer or proxy, then deploy again"));
+    reached.forEach((listener, address) ->
+        prove(
+            broker.id(),
+            listener,
+            address,
+            admitsAdmin(listener),
+            ". The address worked before the broker's restart, so the next broker was not restarted\n  fix: repair the load balancer or proxy, then deploy again"));
   }
 
   /**
@@ -148,14 +146,13 @@ public final class AddressVerifier {
             && planned(other.id(), listener).equals(Optional.of(address))) {
           whyNot(other.id(), listener, address, RESPONSE_TIMEOUT, admitsAdmin(listener))
               .filter(why -> !new InetSocketAddress(address.host(), address.port()).isUnresolved())
-              .ifPresent(
-                  why ->
-                      unreachable.put(
-                          other,
-                          why.describe(address, other.id())
-                              + (why.isRefusedLogin()
-                                  ? "; " + LOGIN_FIX
-                                  : "; repair its load balancer or proxy, or use a machine that reaches all brokers")));
+              .ifPresent(why ->
+                  unreachable.put(
+                      other,
+                      why.describe(address, other.id())
+                          + (why.isRefusedLogin()
+                              ? "; " + LOGIN_FIX
+                              : "; repair its load balancer or proxy, or use a machine that reaches all brokers")));
         }
       }
     }
@@ -184,10 +181,9 @@ public final class AddressVerifier {
       if (listener.opensOutside()
           && listener.allotment().filter(given -> given.needs().machineOfOwn()).isEmpty()) {
         planned(broker.id(), listener)
-            .filter(
-                address ->
-                    whyNot(broker.id(), listener, address, SHORT_TIMEOUT, admitsAdmin(listener))
-                        .isEmpty())
+            .filter(address ->
+                whyNot(broker.id(), listener, address, SHORT_TIMEOUT, admitsAdmin(listener))
+                    .isEmpty())
             .ifPresent(address -> reached.put(listener, address));
       }
     }
@@ -250,10 +246,9 @@ public final class AddressVerifier {
         .filter(old -> old.getKey().equals(name) || !wanted.bound().containsKey(old.getKey()))
 
         // A broker advertises the name of its pod until its load balancer has an address.
-        .filter(
-            old ->
-                !(old.getKey().equals(name)
-                    && Endpoint.parse(old.getValue()).host().equals(plan.broker(broker).host())))
+        .filter(old ->
+            !(old.getKey().equals(name)
+                && Endpoint.parse(old.getValue()).host().equals(plan.broker(broker).host())))
         .map(Map.Entry::getValue)
         .map(Endpoint::parse);
   }
@@ -296,27 +291,20 @@ public final class AddressVerifier {
         .map(BrokerPlan::id)
         .filter(other -> other != broker && planned(other, listener).isPresent())
         .limit(1)
-        .anyMatch(
-            other ->
-                whyNot(
-                        other,
-                        listener,
-                        planned(other, listener).orElseThrow(),
-                        RESPONSE_TIMEOUT,
-                        true)
-                    .isEmpty());
+        .anyMatch(other ->
+            whyNot(other, listener, planned(other, listener).orElseThrow(), RESPONSE_TIMEOUT, true)
+                .isEmpty());
   }
 
   private void awaitLoadBalancer(int broker, ListenerPlan listener, Endpoint address) {
     await(broker, listener, address, true, forLoadBalancers)
-        .ifPresent(
-            why ->
-                tracker.warn(
-                    "advertise",
-                    why.isRefusedLogin()
-                        ? why.describe(address, broker)
-                        : "broker %d advertises %s, which does not lead to it from here: %s. That is expected if the load balancer is private; call verify() where the clients are"
-                            .formatted(broker, address, why.reason())));
+        .ifPresent(why ->
+            tracker.warn(
+                "advertise",
+                why.isRefusedLogin()
+                    ? why.describe(address, broker)
+                    : "broker %d advertises %s, which does not lead to it from here: %s. That is expected if the load balancer is private; call verify() where the clients are"
+                        .formatted(broker, address, why.reason())));
   }
 
   private Optional<Failure> await(

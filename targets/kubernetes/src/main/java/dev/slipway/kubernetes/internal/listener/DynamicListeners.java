@@ -110,12 +110,11 @@ public final class DynamicListeners {
   /** Checks whether {@link #advertise} and {@link #closeOld} have nothing to change. */
   public boolean areAsPlanned() {
     return changes().stream()
-        .allMatch(
-            change ->
-                plan.listenersChangeLive()
-                    ? change.now.equals(change.wanted)
-                        && !(change.isDynamic && change.inFile.equals(Optional.of(change.wanted)))
-                    : !change.isDynamic);
+        .allMatch(change ->
+            plan.listenersChangeLive()
+                ? change.now.equals(change.wanted)
+                    && !(change.isDynamic && change.inFile.equals(Optional.of(change.wanted)))
+                : !change.isDynamic);
   }
 
   /** Closes the listeners that the plan does not contain. */
@@ -156,23 +155,20 @@ public final class DynamicListeners {
     for (BrokerPlan broker : plan.brokers()) {
       Map<String, SettingInForce> settings = inForce.getOrDefault(broker.id(), Map.of());
       BrokerListeners.of(key -> Optional.ofNullable(settings.get(key)).map(SettingInForce::value))
-          .ifPresent(
-              now -> {
-                Map<String, String> own = new LinkedHashMap<>(now.advertised());
-                own.values()
-                    .removeIf(address -> coming.getOrDefault(address, broker.id()) != broker.id());
-                changes.add(
-                    new Change(
-                        broker.id(),
-                        now,
-                        wanted(broker),
-                        BrokerListeners.of(
-                            key ->
-                                Optional.ofNullable(settings.get(key))
-                                    .flatMap(SettingInForce::inFile)),
-                        settings.values().stream().anyMatch(SettingInForce::changed),
-                        own));
-              });
+          .ifPresent(now -> {
+            Map<String, String> own = new LinkedHashMap<>(now.advertised());
+            own.values()
+                .removeIf(address -> coming.getOrDefault(address, broker.id()) != broker.id());
+            changes.add(
+                new Change(
+                    broker.id(),
+                    now,
+                    wanted(broker),
+                    BrokerListeners.of(key ->
+                        Optional.ofNullable(settings.get(key)).flatMap(SettingInForce::inFile)),
+                    settings.values().stream().anyMatch(SettingInForce::changed),
+                    own));
+          });
     }
     return changes;
   }
@@ -284,23 +280,22 @@ public final class DynamicListeners {
       change
           .now
           .ports()
-          .forEach(
-              (name, port) -> {
-                String expected = change.now.advertised().getOrDefault(name, NOTHING);
-                if (expected.equals(old.getOrDefault(name, NOTHING))) {
-                  return;
-                }
-                String seen =
-                    advertised
-                        .computeIfAbsent(name, asked -> access.advertised(port, observer))
-                        .getOrDefault(change.broker, NOTHING);
-                if (!seen.equals(expected)) {
-                  known.merge(
-                      change.broker,
-                      name + " is " + seen + " (expected: " + expected + ")",
-                      (one, other) -> one + ", " + other);
-                }
-              });
+          .forEach((name, port) -> {
+            String expected = change.now.advertised().getOrDefault(name, NOTHING);
+            if (expected.equals(old.getOrDefault(name, NOTHING))) {
+              return;
+            }
+            String seen =
+                advertised
+                    .computeIfAbsent(name, asked -> access.advertised(port, observer))
+                    .getOrDefault(change.broker, NOTHING);
+            if (!seen.equals(expected)) {
+              known.merge(
+                  change.broker,
+                  name + " is " + seen + " (expected: " + expected + ")",
+                  (one, other) -> one + ", " + other);
+            }
+          });
     }
     return known;
   }

@@ -42,9 +42,8 @@ public record ListenerChanges(
 
   private List<ChangeItem> differing() {
     return differences.entrySet().stream()
-        .map(
-            broker ->
-                change(plan.broker(broker.getKey()), ChangeReason.DESCRIBED.of(broker.getValue())))
+        .map(broker ->
+            change(plan.broker(broker.getKey()), ChangeReason.DESCRIBED.of(broker.getValue())))
         .toList();
   }
 
@@ -77,10 +76,9 @@ public record ListenerChanges(
           BrokerListeners.of(broker.config().described()::value).orElseThrow().advertised();
       if (file != null
           && external.stream()
-              .anyMatch(
-                  name ->
-                      planned.containsKey(name)
-                          && !Objects.equals(planned.get(name), file.advertised().get(name)))) {
+              .anyMatch(name ->
+                  planned.containsKey(name)
+                      && !Objects.equals(planned.get(name), file.advertised().get(name)))) {
         return true;
       }
     }

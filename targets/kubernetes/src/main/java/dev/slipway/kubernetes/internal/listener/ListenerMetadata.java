@@ -50,12 +50,9 @@ public final class ListenerMetadata {
           // This broker opens the listener only when its address is known.
           continue;
         }
-        calls.add(
-            () ->
-                new Answer(
-                    listener.kafkaName(),
-                    planned,
-                    access.advertised(listener.port(), broker.id())));
+        calls.add(() ->
+            new Answer(
+                listener.kafkaName(), planned, access.advertised(listener.port(), broker.id())));
       }
     }
     return differences(requests.atOnce(calls));
@@ -79,13 +76,12 @@ public final class ListenerMetadata {
    */
   record Answer(String listener, Map<Integer, String> planned, Map<Integer, String> returned) {
     void addTo(Map<Integer, String> differences) {
-      planned.forEach(
-          (broker, address) -> {
-            String seen = returned.getOrDefault(broker, NOTHING);
-            if (!seen.equals(address)) {
-              differences.put(broker, listener + " is " + seen + " (expected: " + address + ")");
-            }
-          });
+      planned.forEach((broker, address) -> {
+        String seen = returned.getOrDefault(broker, NOTHING);
+        if (!seen.equals(address)) {
+          differences.put(broker, listener + " is " + seen + " (expected: " + address + ")");
+        }
+      });
     }
   }
 }

@@ -70,12 +70,11 @@ public final class LoadBalancerAwaiter {
       listener
           .allotment()
           .filter(given -> given.needs().hasServices(ServiceType.LOAD_BALANCER))
-          .ifPresent(
-              given ->
-                  pending.addAll(
-                      given.needs().hostSource().isPresent()
-                          ? listener.services()
-                          : given.bootstrap().map(Allotment.Bootstrap::service).stream().toList()));
+          .ifPresent(given ->
+              pending.addAll(
+                  given.needs().hostSource().isPresent()
+                      ? listener.services()
+                      : given.bootstrap().map(Allotment.Bootstrap::service).stream().toList()));
     }
     if (!pending.isEmpty()) {
       client

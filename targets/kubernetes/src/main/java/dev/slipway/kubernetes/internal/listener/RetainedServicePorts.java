@@ -50,14 +50,13 @@ public final class RetainedServicePorts {
         new RetainedServicePorts(
             wanted.stream().filter(Service.class::isInstance).map(Service.class::cast).toList());
     return wanted.stream()
-        .map(
-            object ->
-                object instanceof Service service
-                    ? observed
-                        .like(service)
-                        .map(there -> former.beside(service, (Service) there))
-                        .orElse(service)
-                    : object)
+        .map(object ->
+            object instanceof Service service
+                ? observed
+                    .like(service)
+                    .map(there -> former.beside(service, (Service) there))
+                    .orElse(service)
+                : object)
         .toList();
   }
 

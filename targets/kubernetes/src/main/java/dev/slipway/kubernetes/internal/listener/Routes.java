@@ -51,13 +51,12 @@ public final class Routes {
     if (hasOwnKinds) {
       manifests.objects().stream()
           .filter(object -> Ownership.routedListener(object).isPresent())
-          .forEach(
-              route ->
-                  routes
-                      .computeIfAbsent(
-                          new ServedKind(route.getApiVersion(), route.getKind()),
-                          kind -> new ArrayList<>())
-                      .add(route));
+          .forEach(route ->
+              routes
+                  .computeIfAbsent(
+                      new ServedKind(route.getApiVersion(), route.getKind()),
+                      kind -> new ArrayList<>())
+                  .add(route));
     }
     return new Routes(target, plan, routes);
   }

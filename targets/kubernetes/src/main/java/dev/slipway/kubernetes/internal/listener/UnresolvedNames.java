@@ -55,10 +55,9 @@ public final class UnresolvedNames {
             listener.bootstrapAddress().map(Endpoint::host).stream(),
             listener.allotment().stream()
                 .filter(given -> given.needs().hostSource().isPresent())
-                .filter(
-                    given ->
-                        given.needs().hasServices(ServiceType.CLUSTER_IP)
-                            || given.needs().hasServices(ServiceType.LOAD_BALANCER))
+                .filter(given ->
+                    given.needs().hasServices(ServiceType.CLUSTER_IP)
+                        || given.needs().hasServices(ServiceType.LOAD_BALANCER))
                 .flatMap(given -> given.shares().stream())
                 .flatMap(share -> share.advertised().hostWhenKnown().stream()))
         .distinct();

@@ -48,12 +48,11 @@ public final class ServerPod implements ClusterNode {
   /** Returns all nodes of a cluster, workload by workload. */
   public static List<ServerPod> of(TargetContext target, ClusterPlan plan) {
     return plan.workloads().stream()
-        .flatMap(
-            workload -> {
-              StoppedPods stopped = new StoppedPods(target, plan, workload);
-              return workload.nodes().stream()
-                  .map(node -> new ServerPod(target, stopped, workload, node.name(), node.id()));
-            })
+        .flatMap(workload -> {
+          StoppedPods stopped = new StoppedPods(target, plan, workload);
+          return workload.nodes().stream()
+              .map(node -> new ServerPod(target, stopped, workload, node.name(), node.id()));
+        })
         .toList();
   }
 

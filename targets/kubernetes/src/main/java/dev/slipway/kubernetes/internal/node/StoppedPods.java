@@ -147,15 +147,14 @@ final class StoppedPods {
     return current
         .workload(role)
         .filter(any -> PodNames.nodes(current, role).contains(pod))
-        .orElseThrow(
-            () ->
-                new ApplyException(
-                    FailureCode.NOT_FOUND,
-                    "Cluster '"
-                        + cluster
-                        + "': a deployment has removed the node "
-                        + pod
-                        + "; nothing was changed\n  fix: get the present nodes from the deployment"));
+        .orElseThrow(() ->
+            new ApplyException(
+                FailureCode.NOT_FOUND,
+                "Cluster '"
+                    + cluster
+                    + "': a deployment has removed the node "
+                    + pod
+                    + "; nothing was changed\n  fix: get the present nodes from the deployment"));
   }
 
   private void start(

@@ -20,10 +20,9 @@ public final class BrokerConfigFiles {
   public static Map<String, BrokerListeners> listeners(Collection<? extends HasMetadata> found) {
     Map<String, BrokerListeners> listeners = new TreeMap<>();
     settings(found)
-        .forEach(
-            (broker, settings) ->
-                BrokerListeners.of(key -> Optional.ofNullable(settings.get(key)))
-                    .ifPresent(parsed -> listeners.put(broker, parsed)));
+        .forEach((broker, settings) ->
+            BrokerListeners.of(key -> Optional.ofNullable(settings.get(key)))
+                .ifPresent(parsed -> listeners.put(broker, parsed)));
     return listeners;
   }
 
@@ -35,9 +34,8 @@ public final class BrokerConfigFiles {
     Map<String, Map<String, String>> settings = new TreeMap<>();
     for (HasMetadata object : found) {
       files(object)
-          .forEach(
-              (name, text) ->
-                  settings.put(name.substring(0, name.length() - FILE.length()), settings(text)));
+          .forEach((name, text) ->
+              settings.put(name.substring(0, name.length() - FILE.length()), settings(text)));
     }
     return settings;
   }

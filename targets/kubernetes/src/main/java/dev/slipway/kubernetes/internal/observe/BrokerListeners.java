@@ -37,20 +37,17 @@ public record BrokerListeners(
   public static Optional<BrokerListeners> of(Function<String, Optional<String>> setting) {
     return setting
         .apply(BOUND)
-        .flatMap(
-            bound ->
-                setting
-                    .apply(PROTOCOLS)
-                    .flatMap(
-                        protocols ->
-                            setting
-                                .apply(ADVERTISED)
-                                .map(
-                                    advertised ->
-                                        new BrokerListeners(
-                                            parts(bound, ADDRESS),
-                                            parts(protocols, ":"),
-                                            parts(advertised, ADDRESS)))));
+        .flatMap(bound ->
+            setting
+                .apply(PROTOCOLS)
+                .flatMap(protocols ->
+                    setting
+                        .apply(ADVERTISED)
+                        .map(advertised ->
+                            new BrokerListeners(
+                                parts(bound, ADDRESS),
+                                parts(protocols, ":"),
+                                parts(advertised, ADDRESS)))));
   }
 
   private static Map<String, String> parts(String setting, String between) {
@@ -84,12 +81,11 @@ public record BrokerListeners(
   /** Returns the port of each listener. */
   public Map<String, Integer> ports() {
     Map<String, Integer> ports = new LinkedHashMap<>();
-    bound.forEach(
-        (name, address) -> {
-          if (port(address).matches("\\d{1,5}")) {
-            ports.put(name, Integer.valueOf(port(address)));
-          }
-        });
+    bound.forEach((name, address) -> {
+      if (port(address).matches("\\d{1,5}")) {
+        ports.put(name, Integer.valueOf(port(address)));
+      }
+    });
     return ports;
   }
 
@@ -113,12 +109,11 @@ public record BrokerListeners(
   private static Map<String, String> with(
       Map<String, String> parts, Set<String> names, Map<String, String> others) {
     Map<String, String> both = new LinkedHashMap<>(parts);
-    others.forEach(
-        (name, part) -> {
-          if (names.contains(name)) {
-            both.put(name, part);
-          }
-        });
+    others.forEach((name, part) -> {
+      if (names.contains(name)) {
+        both.put(name, part);
+      }
+    });
     return both;
   }
 

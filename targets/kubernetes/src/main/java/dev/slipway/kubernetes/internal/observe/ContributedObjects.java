@@ -51,29 +51,26 @@ public final class ContributedObjects {
     // An object can be read in each version of its kind, so one version is enough.
     Map<String, ServedKind> kinds = new TreeMap<>();
     MeshInspection.servedKinds(kinds(providers, specs), client)
-        .forEach(
-            kind ->
-                kinds.merge(
-                    kind.kind() + "." + kind.apiVersion().replaceAll("/.*", ""),
-                    kind,
-                    (one, other) ->
-                        one.apiVersion().length() < other.apiVersion().length() ? one : other));
+        .forEach(kind ->
+            kinds.merge(
+                kind.kind() + "." + kind.apiVersion().replaceAll("/.*", ""),
+                kind,
+                (one, other) ->
+                    one.apiVersion().length() < other.apiVersion().length() ? one : other));
     List<HasMetadata> found = new ArrayList<>();
     for (String namespace : namespaces) {
       for (ServedKind kind : kinds.values()) {
-        Visible.of(
-                () ->
-                    client
-                        .genericKubernetesResources(kind.apiVersion(), kind.kind())
-                        .inNamespace(namespace)
-                        .withLabels(Ownership.selector(cluster))
-                        .list())
+        Visible.of(() ->
+                client
+                    .genericKubernetesResources(kind.apiVersion(), kind.kind())
+                    .inNamespace(namespace)
+                    .withLabels(Ownership.selector(cluster))
+                    .list())
             .value()
-            .ifPresent(
-                list ->
-                    list.getItems().stream()
-                        .filter(ContributedObjects::isRendered)
-                        .forEach(found::add));
+            .ifPresent(list ->
+                list.getItems().stream()
+                    .filter(ContributedObjects::isRendered)
+                    .forEach(found::add));
       }
     }
     return found;

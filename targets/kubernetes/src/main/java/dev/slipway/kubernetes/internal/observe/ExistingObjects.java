@@ -65,13 +65,12 @@ public final class ExistingObjects {
     List<Supplier<List<? extends HasMetadata>>> calls = new ArrayList<>();
     for (String namespace : new LinkedHashSet<>(namespaces)) {
       for (Class<? extends HasMetadata> kind : kinds(version)) {
-        calls.add(
-            () ->
-                PagedList.of(
-                    client
-                        .resources(kind)
-                        .inNamespace(namespace)
-                        .withLabels(Ownership.selector(cluster))));
+        calls.add(() ->
+            PagedList.of(
+                client
+                    .resources(kind)
+                    .inNamespace(namespace)
+                    .withLabels(Ownership.selector(cluster))));
       }
     }
     List<HasMetadata> found = new ArrayList<>();
@@ -86,17 +85,14 @@ public final class ExistingObjects {
     List<Supplier<List<Service>>> calls = new ArrayList<>();
     for (HasMetadata object : found) {
       AliasTrace.namespace(cluster, object)
-          .ifPresent(
-              namespace ->
-                  calls.add(
-                      () ->
-                          client
-                              .services()
-                              .inNamespace(namespace)
-                              .withLabels(
-                                  Ownership.aliases(cluster, object.getMetadata().getNamespace()))
-                              .list()
-                              .getItems()));
+          .ifPresent(namespace ->
+              calls.add(() ->
+                  client
+                      .services()
+                      .inNamespace(namespace)
+                      .withLabels(Ownership.aliases(cluster, object.getMetadata().getNamespace()))
+                      .list()
+                      .getItems()));
     }
     return requests.atOnce(calls).stream().flatMap(List::stream).toList();
   }
@@ -147,10 +143,9 @@ public final class ExistingObjects {
    */
   public Stream<HasMetadata> light() {
     return objects.values().stream()
-        .filter(
-            object ->
-                !(object instanceof PersistentVolumeClaim)
-                    && !(object instanceof Pod)
-                    && !(object instanceof StatefulSet));
+        .filter(object ->
+            !(object instanceof PersistentVolumeClaim)
+                && !(object instanceof Pod)
+                && !(object instanceof StatefulSet));
   }
 }

@@ -140,13 +140,12 @@ public final class FactsReader {
     Map<String, Integer> ports = new TreeMap<>();
     running
         .listeners()
-        .forEach(
-            (broker, listeners) -> {
-              if (!firstPlacement.containsKey(broker)) {
-                facts.advertisedListener(broker, listeners.toString());
-              }
-              ports.putAll(listeners.ports());
-            });
+        .forEach((broker, listeners) -> {
+          if (!firstPlacement.containsKey(broker)) {
+            facts.advertisedListener(broker, listeners.toString());
+          }
+          ports.putAll(listeners.ports());
+        });
     ports.forEach(facts::listenerPort);
     facts.unqualifiedListeners(running.unqualifiedListeners());
     spec.mesh()

@@ -90,12 +90,11 @@ public final class NodeReader {
         Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of()),
         taints(node).stream()
             .filter(taint -> KEEPING_AWAY.contains(taint.getEffect()))
-            .map(
-                taint ->
-                    new MachineTaint(
-                        taint.getKey(),
-                        Objects.requireNonNullElse(taint.getValue(), ""),
-                        taint.getEffect()))
+            .map(taint ->
+                new MachineTaint(
+                    taint.getKey(),
+                    Objects.requireNonNullElse(taint.getValue(), ""),
+                    taint.getEffect()))
             .toList());
   }
 

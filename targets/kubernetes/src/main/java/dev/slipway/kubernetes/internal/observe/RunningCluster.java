@@ -79,12 +79,9 @@ record RunningCluster(
     return new RunningCluster(
         owner.map(ClusterState::object),
         owner.flatMap(kept -> kept.maskedSpec(providers.json())),
-        owner.flatMap(
-            kept ->
-                OwnerObject.clusterId(kept.object())
-                    .map(
-                        id ->
-                            new ClusterIds.Identity(id, OwnerObject.quorumMembers(kept.object())))),
+        owner.flatMap(kept ->
+            OwnerObject.clusterId(kept.object())
+                .map(id -> new ClusterIds.Identity(id, OwnerObject.quorumMembers(kept.object())))),
         StateValues.of(owner).read(StateField.FEATURES).map(FeatureVersion::version),
         StateValues.of(owner).read(StateField.SERVERS),
         BrokerConfigFiles.listeners(found),

@@ -30,14 +30,13 @@ public record ServiceAccountTokens(KubernetesClient client) {
   /** Returns the keys as a JSON Web Key Set. */
   public String keys() {
     return read(KEYS)
-        .orElseThrow(
-            () ->
-                new ApplyException(
-                    FailureCode.CREDENTIALS_UNAVAILABLE,
-                    KEYS
-                        + " of the API server can't be read."
-                        + " The brokers need these keys to verify ServiceAccount tokens."
-                        + "\n  fix: bind the ClusterRole system:service-account-issuer-discovery to the account that deploys"));
+        .orElseThrow(() ->
+            new ApplyException(
+                FailureCode.CREDENTIALS_UNAVAILABLE,
+                KEYS
+                    + " of the API server can't be read."
+                    + " The brokers need these keys to verify ServiceAccount tokens."
+                    + "\n  fix: bind the ClusterRole system:service-account-issuer-discovery to the account that deploys"));
   }
 
   private Optional<String> read(String path) {

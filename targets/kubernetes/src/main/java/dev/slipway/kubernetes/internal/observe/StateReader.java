@@ -54,16 +54,11 @@ public final class StateReader {
 
   /** Returns the plan with masked secrets; empty if the specification is missing or malformed. */
   public Optional<ClusterPlan> maskedPlan(Optional<ClusterState> stored) {
-    return stored.flatMap(
-        state ->
-            state
-                .maskedSpec(json)
-                .map(
-                    spec ->
-                        state.plan(
-                            spec,
-                            json,
-                            SecretSource.none(),
-                            new FactsReader(target)::readDeployed)));
+    return stored.flatMap(state ->
+        state
+            .maskedSpec(json)
+            .map(spec ->
+                state.plan(
+                    spec, json, SecretSource.none(), new FactsReader(target)::readDeployed)));
   }
 }

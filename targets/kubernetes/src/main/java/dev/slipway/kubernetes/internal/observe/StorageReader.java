@@ -78,9 +78,8 @@ public record StorageReader(KubernetesClient client) {
         .filter(claim -> names.matcher(claim.getMetadata().getName()).matches())
         .filter(claim -> !claim.isMarkedForDeletion())
         .min(
-            Comparator.comparingInt(
-                claim ->
-                    Integer.parseInt(claim.getMetadata().getName().substring(prefix.length()))))
+            Comparator.comparingInt(claim ->
+                Integer.parseInt(claim.getMetadata().getName().substring(prefix.length()))))
         .map(StorageReader::of)
         .map(this::withoutDefaultClass);
   }

@@ -38,11 +38,10 @@ record FormerHeap(KubernetesClient client, ClusterSpec spec) {
         .resources()
         .memory()
         .map(memory -> DefaultHeap.half(memory.bytes()))
-        .filter(
-            half ->
-                nodes.resources().heap().isEmpty()
-                    && half.bytes() > DefaultHeap.MAX_SIZE.bytes()
-                    && hasLargeHalf(role))
+        .filter(half ->
+            nodes.resources().heap().isEmpty()
+                && half.bytes() > DefaultHeap.MAX_SIZE.bytes()
+                && hasLargeHalf(role))
         .map(half -> nodes.resources().toBuilder().heap(half).build());
   }
 
@@ -65,13 +64,10 @@ record FormerHeap(KubernetesClient client, ClusterSpec spec) {
         .map(resources -> resources.getLimits().get("memory"))
         .map(limit -> DefaultHeap.half(limit.getNumericalAmount().longValue()))
         .filter(half -> half.bytes() > DefaultHeap.MAX_SIZE.bytes())
-        .filter(
-            half ->
-                node.getEnv().stream()
-                    .anyMatch(
-                        variable ->
-                            String.valueOf(variable.getValue())
-                                .startsWith(DefaultHeap.option(half))))
+        .filter(half ->
+            node.getEnv().stream()
+                .anyMatch(variable ->
+                    String.valueOf(variable.getValue()).startsWith(DefaultHeap.option(half))))
         .isPresent();
   }
 }

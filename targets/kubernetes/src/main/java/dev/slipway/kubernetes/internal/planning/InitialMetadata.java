@@ -68,9 +68,8 @@ public final class InitialMetadata {
     if (initial.equals(wanted)
         || (!deployed.equals(wanted)
             && PodNames.namespaces(plan).stream()
-                .anyMatch(
-                    namespace ->
-                        ClusterMetadata.isPatchDenied(target.client(), "pods", namespace)))) {
+                .anyMatch(namespace ->
+                    ClusterMetadata.isPatchDenied(target.client(), "pods", namespace)))) {
       return rendered;
     }
     Manifests hashed =

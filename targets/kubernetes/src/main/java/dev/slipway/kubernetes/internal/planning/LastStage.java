@@ -31,12 +31,11 @@ public final class LastStage {
     differences.removeIf(difference -> difference.stage().equals(digest));
     Map<String, String> own = options(stage.plan().spec());
     options(stage.goal())
-        .forEach(
-            (option, value) -> {
-              if (!value.equals(own.get(option))) {
-                differences.add(new StageDifference(digest, option, value));
-              }
-            });
+        .forEach((option, value) -> {
+          if (!value.equals(own.get(option))) {
+            differences.add(new StageDifference(digest, option, value));
+          }
+        });
     annotations.write(StateField.LAST_STAGE, differences);
   }
 

@@ -127,9 +127,8 @@ final class MigrationChanges {
   /** Returns the removal of ZooKeeper; empty if Slipway doesn't run it. */
   private static Stream<ChangeItem> removeZooKeeper(ClusterSpec spec) {
     return ZooKeeperResizer.number(spec).stream()
-        .map(
-            servers ->
-                ChangeItem.of(Action.REMOVE, Part.ZOOKEEPER, ChangeReason.ZOOKEEPER_UNUSED.of()));
+        .map(servers ->
+            ChangeItem.of(Action.REMOVE, Part.ZOOKEEPER, ChangeReason.ZOOKEEPER_UNUSED.of()));
   }
 
   private static List<ChangeItem> restartBrokers(Cause... causes) {

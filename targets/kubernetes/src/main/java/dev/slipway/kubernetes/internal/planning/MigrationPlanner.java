@@ -79,13 +79,11 @@ public final class MigrationPlanner implements StagedChange {
   public List<Stage> remainingStages(
       ClusterSpec goal, KubernetesFacts facts, Optional<ClusterSpec> completed) {
     return migration(facts).stream()
-        .flatMap(
-            migration ->
-                !migration.rollsBack() && isFinalized()
-                    ? Stream.of(MigrationChanges.afterFinalization(migration))
-                    : remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf))
-                        .stream()
-                        .map(MigrationChanges::stage))
+        .flatMap(migration ->
+            !migration.rollsBack() && isFinalized()
+                ? Stream.of(MigrationChanges.afterFinalization(migration))
+                : remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf)).stream()
+                    .map(MigrationChanges::stage))
         .toList();
   }
 
@@ -147,14 +145,12 @@ public final class MigrationPlanner implements StagedChange {
     return facts
         .deployed()
         .filter(masked -> KraftMigration.isBetween(masked, spec.get()))
-        .flatMap(
-            masked ->
-                new StateReader(target)
-                    .spec(new ClusterRef(spec.get().name(), spec.get().namespaces().kafka())))
-        .map(
-            deployed ->
-                new KraftMigration(
-                    deployed, spec.get(), target.options().transition().holdsBeforeFinalizing()));
+        .flatMap(masked ->
+            new StateReader(target)
+                .spec(new ClusterRef(spec.get().name(), spec.get().namespaces().kafka())))
+        .map(deployed ->
+            new KraftMigration(
+                deployed, spec.get(), target.options().transition().holdsBeforeFinalizing()));
   }
 
   private ZooKeeperMetadata metadata(ClusterSpec deployed) {

@@ -53,12 +53,11 @@ public record RenderedPlan(ClusterPlan plan, Manifests manifests, List<HasMetada
   /** Returns the StatefulSet of a role; empty if the cluster has no nodes of that role. */
   public Optional<StatefulSet> set(NodeRole role) {
     return plan.workload(role)
-        .map(
-            workload ->
-                objects(StatefulSet.class)
-                    .filter(set -> set.getMetadata().getName().equals(workload.name()))
-                    .findFirst()
-                    .orElseThrow());
+        .map(workload ->
+            objects(StatefulSet.class)
+                .filter(set -> set.getMetadata().getName().equals(workload.name()))
+                .findFirst()
+                .orElseThrow());
   }
 
   /** Returns the state that a deployment of this plan stores. */

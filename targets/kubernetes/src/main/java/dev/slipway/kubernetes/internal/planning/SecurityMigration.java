@@ -56,17 +56,16 @@ final class SecurityMigration implements StagedChange {
                             ChangeReason.NOT_SECURED.of()))));
     return Stream.concat(
             IntStream.iterate(first, number -> number != last, number -> number + direction)
-                .mapToObj(
-                    number ->
-                        new Stage(
-                            spec -> at(number, spec, deployed),
-                            description,
-                            Map.of(
-                                "security",
-                                "stage " + number + " between plaintext and TLS is complete"),
-                            true,
-                            Set.of(NodeRole.values()),
-                            List.of())),
+                .mapToObj(number ->
+                    new Stage(
+                        spec -> at(number, spec, deployed),
+                        description,
+                        Map.of(
+                            "security",
+                            "stage " + number + " between plaintext and TLS is complete"),
+                        true,
+                        Set.of(NodeRole.values()),
+                        List.of())),
             Stream.of(Stage.last()))
         .toList();
   }
@@ -86,11 +85,9 @@ final class SecurityMigration implements StagedChange {
         wanted
             .security()
             .map(SecuritySpec::toBuilder)
-            .orElseGet(
-                () ->
-                    remaining(
-                        deployed.security().orElseGet(() -> SecuritySpec.builder().build()),
-                        wanted));
+            .orElseGet(() ->
+                remaining(
+                    deployed.security().orElseGet(() -> SecuritySpec.builder().build()), wanted));
     return wanted.toBuilder().security(security.migrationStage(stage).build()).build();
   }
 

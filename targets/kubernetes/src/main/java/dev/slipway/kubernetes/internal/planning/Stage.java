@@ -41,12 +41,11 @@ public record Stage(
   static List<Stage> together(List<List<Stage>> changes) {
     int maxStages = changes.stream().mapToInt(List::size).max().orElse(0);
     return IntStream.range(0, Math.max(1, maxStages))
-        .mapToObj(
-            index ->
-                changes.stream()
-                    .filter(stages -> index < stages.size())
-                    .map(stages -> stages.get(index))
-                    .reduce(last(), Stage::and))
+        .mapToObj(index ->
+            changes.stream()
+                .filter(stages -> index < stages.size())
+                .map(stages -> stages.get(index))
+                .reduce(last(), Stage::and))
         .toList();
   }
 

@@ -58,9 +58,8 @@ final class Upgrade implements StagedChange {
         && kafka
             .image()
             .flatMap(KafkaImage::version)
-            .flatMap(
-                tagged ->
-                    BrokerProtocol.of(kafka).filter(specified -> specified.compareTo(tagged) < 0))
+            .flatMap(tagged ->
+                BrokerProtocol.of(kafka).filter(specified -> specified.compareTo(tagged) < 0))
             .isPresent();
   }
 

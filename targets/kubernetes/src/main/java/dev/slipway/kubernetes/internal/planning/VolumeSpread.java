@@ -35,11 +35,10 @@ public final class VolumeSpread {
   static RenderedPlan withVolumes(RenderedPlan rendered, TargetContext target) {
     return rendered.replacing(
         rendered.plan().workloads().stream()
-            .flatMap(
-                nodes ->
-                    preferring(rendered, nodes.role())
-                        .filter(set -> haveVolumes(nodes, target.client()))
-                        .stream())
+            .flatMap(nodes ->
+                preferring(rendered, nodes.role())
+                    .filter(set -> haveVolumes(nodes, target.client()))
+                    .stream())
             .toList(),
         target.providers());
   }
@@ -58,12 +57,11 @@ public final class VolumeSpread {
 
   /** Checks whether the claim of a node is among these, and is bound. */
   public static boolean hasVolume(String node, Stream<PersistentVolumeClaim> claims) {
-    return claims.anyMatch(
-        claim ->
-            PodNames.isClaimOf(claim.getMetadata().getName(), node)
-                && !claim.isMarkedForDeletion()
-                && claim.getStatus() != null
-                && "Bound".equals(claim.getStatus().getPhase()));
+    return claims.anyMatch(claim ->
+        PodNames.isClaimOf(claim.getMetadata().getName(), node)
+            && !claim.isMarkedForDeletion()
+            && claim.getStatus() != null
+            && "Bound".equals(claim.getStatus().getPhase()));
   }
 
   /**
@@ -73,20 +71,18 @@ public final class VolumeSpread {
   public static Optional<StatefulSet> preferring(RenderedPlan rendered, NodeRole role) {
     return rendered
         .set(role)
-        .filter(
-            set ->
-                !set.getSpec().getVolumeClaimTemplates().isEmpty()
-                    && !constraints(set).isEmpty()
-                    && !PatchRecord.has(set, "spec.template.spec.topologySpreadConstraints"))
-        .map(
-            set -> {
-              StatefulSet copy = set.edit().build();
-              for (TopologySpreadConstraint constraint : constraints(copy)) {
-                constraint.setWhenUnsatisfiable(PREFERRED);
-                constraint.setMinDomains(null);
-              }
-              return copy;
-            });
+        .filter(set ->
+            !set.getSpec().getVolumeClaimTemplates().isEmpty()
+                && !constraints(set).isEmpty()
+                && !PatchRecord.has(set, "spec.template.spec.topologySpreadConstraints"))
+        .map(set -> {
+          StatefulSet copy = set.edit().build();
+          for (TopologySpreadConstraint constraint : constraints(copy)) {
+            constraint.setWhenUnsatisfiable(PREFERRED);
+            constraint.setMinDomains(null);
+          }
+          return copy;
+        });
   }
 
   public static List<TopologySpreadConstraint> constraints(StatefulSet set) {

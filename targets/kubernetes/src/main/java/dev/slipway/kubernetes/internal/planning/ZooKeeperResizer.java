@@ -52,15 +52,14 @@ public final class ZooKeeperResizer implements StagedChange {
                     first,
                     servers -> servers != last,
                     servers -> servers + Integer.signum(last - first))
-                .mapToObj(
-                    servers ->
-                        new Stage(
-                            spec -> with(servers, spec),
-                            List.of(new ChangeStep(Step.Kind.REPEAT, "", List.of(later))),
-                            Map.of("servers", "ZooKeeper has " + servers + " servers now"),
-                            false,
-                            Set.of(NodeRole.ZOOKEEPER, NodeRole.BROKER),
-                            List.of())),
+                .mapToObj(servers ->
+                    new Stage(
+                        spec -> with(servers, spec),
+                        List.of(new ChangeStep(Step.Kind.REPEAT, "", List.of(later))),
+                        Map.of("servers", "ZooKeeper has " + servers + " servers now"),
+                        false,
+                        Set.of(NodeRole.ZOOKEEPER, NodeRole.BROKER),
+                        List.of())),
             Stream.of(Stage.last()))
         .toList();
   }
@@ -115,12 +114,10 @@ public final class ZooKeeperResizer implements StagedChange {
   /** Records the new number of servers before any server is configured with it. */
   public static void begin(ClusterSpec stage, Optional<ClusterSpec> deployed, StateStore notes) {
     number(stage)
-        .ifPresent(
-            next -> {
-              Set<Integer> noted = notes.read(StateField.SERVERS);
-              recordSizes(
-                  Stream.concat(known(noted, deployed, next).stream(), Stream.of(next)), notes);
-            });
+        .ifPresent(next -> {
+          Set<Integer> noted = notes.read(StateField.SERVERS);
+          recordSizes(Stream.concat(known(noted, deployed, next).stream(), Stream.of(next)), notes);
+        });
   }
 
   /** Records that all servers are configured with the same number. */

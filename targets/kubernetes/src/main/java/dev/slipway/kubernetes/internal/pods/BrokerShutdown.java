@@ -43,11 +43,8 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
         pods.stream()
             .filter(this::isOfBroker)
             .filter(StoppedContainer::runsBesideSidecar)
-            .filter(
-                pod ->
-                    stop(
-                        pod,
-                        "ends together with its sidecar, so its clients may wait for a minute"))
+            .filter(pod ->
+                stop(pod, "ends together with its sidecar, so its clients may wait for a minute"))
             .toList();
     Deadline limit =
         Deadline.exact(

@@ -45,12 +45,11 @@ public final class Informers {
   public static void stop(Collection<SharedIndexInformer<?>> informers) {
     informers.forEach(SharedIndexInformer::stop);
     for (SharedIndexInformer<?> informer : informers) {
-      DaemonThreads.call(
-              () ->
-                  informer
-                      .stopped()
-                      .toCompletableFuture()
-                      .orTimeout(STOP.toSeconds(), TimeUnit.SECONDS))
+      DaemonThreads.call(() ->
+              informer
+                  .stopped()
+                  .toCompletableFuture()
+                  .orTimeout(STOP.toSeconds(), TimeUnit.SECONDS))
           .exceptionally(e -> null)
           .join();
     }

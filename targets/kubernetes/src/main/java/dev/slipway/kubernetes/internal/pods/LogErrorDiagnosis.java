@@ -90,49 +90,43 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
     }
     Optional<LogErrorDiagnosis> ofVolume =
         WaitingBroker.in(log)
-            .map(
-                wait ->
-                    new LogErrorDiagnosis(
-                        "the broker waits with an "
-                            + (wait.isEmpty() ? "empty" : "outdated")
-                            + " volume, since as a leader it would make the other replicas discard records",
-                        "",
-                        false))
+            .map(wait ->
+                new LogErrorDiagnosis(
+                    "the broker waits with an "
+                        + (wait.isEmpty() ? "empty" : "outdated")
+                        + " volume, since as a leader it would make the other replicas discard records",
+                    "",
+                    false))
             .or(() -> uncompared(log))
-            .or(
-                () ->
-                    log.stream()
-                        .filter(line -> line.contains("No space left on device"))
-                        .findFirst()
-                        .map(
-                            line ->
-                                new LogErrorDiagnosis(
-                                    line.strip(),
-                                    "the volume is full; fix: deploy a larger size in storage(...)",
-                                    false)))
-            .or(
-                () ->
-                    log.stream()
-                        .filter(NOT_WRITABLE.asPredicate())
-                        .findFirst()
-                        .map(line -> new LogErrorDiagnosis(line.strip(), ONLY_ROOT, false)));
+            .or(() ->
+                log.stream()
+                    .filter(line -> line.contains("No space left on device"))
+                    .findFirst()
+                    .map(line ->
+                        new LogErrorDiagnosis(
+                            line.strip(),
+                            "the volume is full; fix: deploy a larger size in storage(...)",
+                            false)))
+            .or(() ->
+                log.stream()
+                    .filter(NOT_WRITABLE.asPredicate())
+                    .findFirst()
+                    .map(line -> new LogErrorDiagnosis(line.strip(), ONLY_ROOT, false)));
     if (ofVolume.isPresent()) {
       return ofVolume;
     }
     List<String> entries = log.stream().filter(line -> !FRAME.matcher(line).find()).toList();
     int latest = Math.max(0, entries.size() - STILL);
     return IntStream.range(0, entries.size())
-        .filter(
-            at ->
-                UNRESOLVED.matcher(entries.get(at)).find()
-                    ? at >= latest
-                    : ERROR.matcher(entries.get(at)).find())
+        .filter(at ->
+            UNRESOLVED.matcher(entries.get(at)).find()
+                ? at >= latest
+                : ERROR.matcher(entries.get(at)).find())
         .mapToObj(entries::get)
         .reduce((before, last) -> last)
-        .map(
-            line ->
-                new LogErrorDiagnosis(
-                    line.strip(), UNRESOLVED.matcher(line).find() ? OTHER_DOMAIN : "", false));
+        .map(line ->
+            new LogErrorDiagnosis(
+                line.strip(), UNRESOLVED.matcher(line).find() ? OTHER_DOMAIN : "", false));
   }
 
   /** Returns the last line of the agent, if it waits with a volume that may be the latest. */

@@ -31,36 +31,34 @@ public final class MissingStorageClass {
     List<String> claims =
         pod.getSpec().getVolumes().stream()
             .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
-            .flatMap(
-                source ->
-                    client
-                        .persistentVolumeClaims()
-                        .inNamespace(namespace)
-                        .withField("metadata.name", source.getClaimName())
-                        .list()
-                        .getItems()
-                        .stream())
+            .flatMap(source ->
+                client
+                    .persistentVolumeClaims()
+                    .inNamespace(namespace)
+                    .withField("metadata.name", source.getClaimName())
+                    .list()
+                    .getItems()
+                    .stream())
             .filter(Acceptance::wasNeverBound)
             // The empty name asks for an existing volume, which may come later.
             .filter(claim -> !"".equals(claim.getSpec().getStorageClassName()))
             .map(claim -> claim.getMetadata().getUid())
             .toList();
     return claims.stream()
-        .flatMap(
-            uid ->
-                client
-                    .v1()
-                    .events()
-                    .inNamespace(namespace)
-                    .withField("involvedObject.uid", uid)
-                    .list()
-                    .getItems()
-                    .stream()
-                    // The class may have been created since an earlier Event.
-                    .max(
-                        Comparator.comparing(
-                            event -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
-                    .stream())
+        .flatMap(uid ->
+            client
+                .v1()
+                .events()
+                .inNamespace(namespace)
+                .withField("involvedObject.uid", uid)
+                .list()
+                .getItems()
+                .stream()
+                // The class may have been created since an earlier Event.
+                .max(
+                    Comparator.comparing(
+                        event -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
+                .stream())
         .flatMap(event -> in(event).stream())
         .findFirst();
   }

@@ -62,20 +62,18 @@ public final class PodFailure {
   /** Explains the last end of a container if the kernel has killed it, which no log shows. */
   private static Optional<String> lackOfMemory(Pod pod) {
     return PodHealth.killedForMemory(pod)
-        .map(
-            name ->
-                "container "
-                    + name
-                    + " was killed for lack of memory"
-                    + pod.getSpec().getContainers().stream()
-                        .filter(container -> container.getName().equals(name))
-                        .flatMap(container -> Stream.ofNullable(container.getResources()))
-                        .flatMap(
-                            resources -> Stream.ofNullable(resources.getLimits().get("memory")))
-                        .findFirst()
-                        .map(limit -> ", with a limit of " + limit)
-                        .orElse("")
-                    + "; fix: give it more memory. A server also needs memory beside its heap");
+        .map(name ->
+            "container "
+                + name
+                + " was killed for lack of memory"
+                + pod.getSpec().getContainers().stream()
+                    .filter(container -> container.getName().equals(name))
+                    .flatMap(container -> Stream.ofNullable(container.getResources()))
+                    .flatMap(resources -> Stream.ofNullable(resources.getLimits().get("memory")))
+                    .findFirst()
+                    .map(limit -> ", with a limit of " + limit)
+                    .orElse("")
+                + "; fix: give it more memory. A server also needs memory beside its heap");
   }
 
   /** Returns an Event as one line. */

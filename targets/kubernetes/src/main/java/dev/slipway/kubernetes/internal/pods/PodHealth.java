@@ -68,9 +68,8 @@ public record PodHealth(String reason, boolean permanent) {
   public static boolean isReady(Pod pod) {
     return !isStopping(pod)
         && conditions(pod).stream()
-            .anyMatch(
-                condition ->
-                    condition.getType().equals("Ready") && condition.getStatus().equals("True"));
+            .anyMatch(condition ->
+                condition.getType().equals("Ready") && condition.getStatus().equals("True"));
   }
 
   /** Returns the reason why the pod isn't ready; empty if it is ready. */
@@ -90,9 +89,8 @@ public record PodHealth(String reason, boolean permanent) {
         conditions(pod).stream()
             .filter(condition -> condition.getStatus().equals("False"))
             .filter(condition -> condition.getType().equals("PodScheduled"))
-            .map(
-                condition ->
-                    new PodHealth(condition.getReason() + ": " + condition.getMessage(), false))
+            .map(condition ->
+                new PodHealth(condition.getReason() + ": " + condition.getMessage(), false))
             .findFirst()
             .orElseGet(() -> new PodHealth(phase(pod), false)));
   }
@@ -194,12 +192,11 @@ public record PodHealth(String reason, boolean permanent) {
   /** Returns the name of a container whose last end was a kill for its memory. */
   static Optional<String> killedForMemory(Pod pod) {
     return containers(pod).stream()
-        .filter(
-            container ->
-                Stream.of(container.getState(), container.getLastState())
-                    .filter(state -> state != null && state.getTerminated() != null)
-                    .limit(1)
-                    .anyMatch(state -> "OOMKilled".equals(state.getTerminated().getReason())))
+        .filter(container ->
+            Stream.of(container.getState(), container.getLastState())
+                .filter(state -> state != null && state.getTerminated() != null)
+                .limit(1)
+                .anyMatch(state -> "OOMKilled".equals(state.getTerminated().getReason())))
         .map(ContainerStatus::getName)
         .findFirst();
   }
@@ -229,11 +226,10 @@ public record PodHealth(String reason, boolean permanent) {
   public static boolean backsOff(Pod pod) {
     return containers(pod).stream()
         .map(ContainerStatus::getState)
-        .anyMatch(
-            state ->
-                state != null
-                    && (state.getTerminated() != null
-                        || (state.getWaiting() != null
-                            && "CrashLoopBackOff".equals(state.getWaiting().getReason()))));
+        .anyMatch(state ->
+            state != null
+                && (state.getTerminated() != null
+                    || (state.getWaiting() != null
+                        && "CrashLoopBackOff".equals(state.getWaiting().getReason()))));
   }
 }

@@ -16,11 +16,10 @@ public final class PodLog {
   /** Returns the lines of the last {@code time}; the list is empty if the log can't be read. */
   public static List<String> latest(
       KubernetesClient client, String namespace, String pod, NodeRole role, Duration time) {
-    return lines(
-        () ->
-            container(client, namespace, pod, role)
-                .sinceSeconds(Math.toIntExact(time.toSeconds()))
-                .getLog());
+    return lines(() ->
+        container(client, namespace, pod, role)
+            .sinceSeconds(Math.toIntExact(time.toSeconds()))
+            .getLog());
   }
 
   /**

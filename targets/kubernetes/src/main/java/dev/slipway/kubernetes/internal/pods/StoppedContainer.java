@@ -52,11 +52,10 @@ public final class StoppedContainer {
     return !pod.isMarkedForDeletion()
         && pod.getStatus() != null
         && pod.getStatus().getContainerStatuses().stream()
-            .anyMatch(
-                status ->
-                    status.getName().equals(container(pod).getName())
-                        && status.getState() != null
-                        && status.getState().getRunning() != null);
+            .anyMatch(status ->
+                status.getName().equals(container(pod).getName())
+                    && status.getState() != null
+                    && status.getState().getRunning() != null);
   }
 
   /** Returns the longest time from the patch to the reported end of the container. */

@@ -26,13 +26,12 @@ public record WaitingBroker(boolean isEmpty, Set<String> lacking) {
         .filter(Matcher::find)
         .reduce((before, last) -> last)
         .filter(line -> line.group("waits") != null)
-        .map(
-            line ->
-                new WaitingBroker(
-                    line.group("empty") != null,
-                    Stream.ofNullable(line.group("partitions"))
-                        .flatMap(names -> Stream.of(names.strip().split(" ", -1)))
-                        .collect(Collectors.toSet())));
+        .map(line ->
+            new WaitingBroker(
+                line.group("empty") != null,
+                Stream.ofNullable(line.group("partitions"))
+                    .flatMap(names -> Stream.of(names.strip().split(" ", -1)))
+                    .collect(Collectors.toSet())));
   }
 
   /** Checks whether the volume may have the latest records of a partition. */

@@ -47,10 +47,9 @@ public record ForeignObjectReader(KubernetesClient client) {
     ForeignWorkloads check = new ForeignWorkloads(difference);
     check.requireNoRelease(
         check.newSets().keySet().stream()
-            .flatMap(
-                namespace ->
-                    Stream.of(StatefulSet.class, Service.class, PersistentVolumeClaim.class)
-                        .flatMap(kind -> foreign(kind, namespace).stream()))
+            .flatMap(namespace ->
+                Stream.of(StatefulSet.class, Service.class, PersistentVolumeClaim.class)
+                    .flatMap(kind -> foreign(kind, namespace).stream()))
             .toList());
   }
 
@@ -74,11 +73,10 @@ public record ForeignObjectReader(KubernetesClient client) {
       UnknownVolumeCheck.check(
           rendered,
           ifPermitted(() -> PagedList.of(client.persistentVolumeClaims().inNamespace(namespace))),
-          ifPermitted(
-              () ->
-                  PagedList.of(
-                      client.persistentVolumes(),
-                      page -> page.stream().filter(UnknownVolumeCheck::isReserved).toList())));
+          ifPermitted(() ->
+              PagedList.of(
+                  client.persistentVolumes(),
+                  page -> page.stream().filter(UnknownVolumeCheck::isReserved).toList())));
     }
   }
 
@@ -132,21 +130,19 @@ public record ForeignObjectReader(KubernetesClient client) {
             .map(claim -> claim.getMetadata().getName())
             .toList();
     return StorageClassCheck.neededTemplates(set, existing).stream()
-        .filter(
-            template ->
-                PagedList.of(
-                        client.persistentVolumes(),
-                        page ->
-                            page.stream()
-                                .filter(volume -> StorageClassCheck.fits(volume, template))
-                                .toList())
-                    .isEmpty())
-        .flatMap(
-            template ->
-                (observed.like(set).isEmpty()
-                        ? StorageClassCheck.whyNoClassForNewNodes(template, classes)
-                        : StorageClassCheck.whyNoClass(template, classes))
-                    .stream())
+        .filter(template ->
+            PagedList.of(
+                    client.persistentVolumes(),
+                    page ->
+                        page.stream()
+                            .filter(volume -> StorageClassCheck.fits(volume, template))
+                            .toList())
+                .isEmpty())
+        .flatMap(template ->
+            (observed.like(set).isEmpty()
+                    ? StorageClassCheck.whyNoClassForNewNodes(template, classes)
+                    : StorageClassCheck.whyNoClass(template, classes))
+                .stream())
         .findFirst();
   }
 

@@ -80,10 +80,9 @@ public record ForeignWorkloads(Difference difference) {
     return difference
         .rendered()
         .objects(StatefulSet.class)
-        .filter(
-            set ->
-                difference.observed().like(set).isEmpty()
-                    && !created.contains(set.getMetadata().getNamespace()))
+        .filter(set ->
+            difference.observed().like(set).isEmpty()
+                && !created.contains(set.getMetadata().getNamespace()))
         .collect(
             Collectors.groupingBy(
                 set -> set.getMetadata().getNamespace(), TreeMap::new, Collectors.toList()));
@@ -101,14 +100,13 @@ public record ForeignWorkloads(Difference difference) {
       sets.getOrDefault(object.getMetadata().getNamespace(), List.of()).stream()
           .flatMap(set -> collision(object, set).stream())
           .findFirst()
-          .ifPresent(
-              reason ->
-                  collisions.add(
-                      "%s of release %s: %s"
-                          .formatted(
-                              Ownership.named(object),
-                              object.getMetadata().getLabels().get(Labels.INSTANCE),
-                              reason)));
+          .ifPresent(reason ->
+              collisions.add(
+                  "%s of release %s: %s"
+                      .formatted(
+                          Ownership.named(object),
+                          object.getMetadata().getLabels().get(Labels.INSTANCE),
+                          reason)));
     }
     Findings.requireNone(
         FailureCode.NOT_OWNED,
@@ -128,9 +126,8 @@ public record ForeignWorkloads(Difference difference) {
     String name = own.getMetadata().getName();
     if (object instanceof PersistentVolumeClaim) {
       return Optional.of("a pod of " + name + " would use the data of this volume")
-          .filter(
-              reason ->
-                  object.getMetadata().getName().matches(PodNames.DATA_CLAIM + name + "-\\d+"));
+          .filter(reason ->
+              object.getMetadata().getName().matches(PodNames.DATA_CLAIM + name + "-\\d+"));
     }
     // Users may label their own objects like the pods of this cluster.
     if (!"Helm".equals(object.getMetadata().getLabels().get(Labels.MANAGED_BY))) {
@@ -140,14 +137,9 @@ public record ForeignWorkloads(Difference difference) {
       // The Service that a takeover has left to the user selects the pods of this cluster on
       // purpose.
       return Optional.of("this Service would send clients to the pods of " + name)
-          .filter(
-              reason ->
-                  selects(service.getSpec().getSelector(), own)
-                      && difference
-                          .observed()
-                          .all(PersistentVolumeClaim.class)
-                          .findAny()
-                          .isEmpty());
+          .filter(reason ->
+              selects(service.getSpec().getSelector(), own)
+                  && difference.observed().all(PersistentVolumeClaim.class).findAny().isEmpty());
     }
     StatefulSet other = (StatefulSet) object;
     if (selects(other.getSpec().getSelector().getMatchLabels(), own)
@@ -155,13 +147,9 @@ public record ForeignWorkloads(Difference difference) {
       return Optional.of("its pods have the same labels as the pods of " + name);
     }
     return Optional.of("this StatefulSet has the name of the cluster or of its nodes")
-        .filter(
-            reason ->
-                other.getMetadata().getName().equals(name)
-                    || other
-                        .getMetadata()
-                        .getName()
-                        .matches(plan().name() + "(-broker|-controller)?"));
+        .filter(reason ->
+            other.getMetadata().getName().equals(name)
+                || other.getMetadata().getName().matches(plan().name() + "(-broker|-controller)?"));
   }
 
   private static boolean selects(@Nullable Map<String, String> selector, StatefulSet set) {

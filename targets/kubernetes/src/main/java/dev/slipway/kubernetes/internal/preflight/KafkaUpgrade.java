@@ -26,11 +26,10 @@ public record KafkaUpgrade(String from, String to) {
   public static Optional<KafkaUpgrade> of(Collection<String> running, String next) {
     return Version.of(next)
         .filter(later -> later.compareTo(Version.of("4.0.0").orElseThrow()) >= 0)
-        .flatMap(
-            later ->
-                running.stream()
-                    .filter(one -> Version.of(one).filter(v -> v.compareTo(later) < 0).isPresent())
-                    .min(Comparator.comparing(one -> Version.of(one).orElseThrow())))
+        .flatMap(later ->
+            running.stream()
+                .filter(one -> Version.of(one).filter(v -> v.compareTo(later) < 0).isPresent())
+                .min(Comparator.comparing(one -> Version.of(one).orElseThrow())))
         .map(oldest -> new KafkaUpgrade(oldest, next));
   }
 

@@ -56,11 +56,10 @@ public final class MissingStateCheck {
       difference
           .observed()
           .all(StatefulSet.class)
-          .filter(
-              set ->
-                  !set.isMarkedForDeletion()
-                      && NodeLayout.of(plan.spec(), NodeRole.ZOOKEEPER)
-                          .isIn(set.getMetadata().getLabels()))
+          .filter(set ->
+              !set.isMarkedForDeletion()
+                  && NodeLayout.of(plan.spec(), NodeRole.ZOOKEEPER)
+                      .isIn(set.getMetadata().getLabels()))
           .forEach(
               set -> others.add(Ownership.named(set) + " may serve brokers in another namespace"));
     }
@@ -69,11 +68,9 @@ public final class MissingStateCheck {
         && pod != null
         && !pod.isMarkedForDeletion()
         && plan.clusterId()
-            .filter(
-                id ->
-                    pod.getSpec().getContainers().stream()
-                        .noneMatch(
-                            container -> container.getCommand().contains(id.replace("$", "$$"))))
+            .filter(id ->
+                pod.getSpec().getContainers().stream()
+                    .noneMatch(container -> container.getCommand().contains(id.replace("$", "$$"))))
             .isPresent()) {
       others.add("no PersistentVolumeClaim records the cluster id of the running nodes");
     }
@@ -108,12 +105,9 @@ public final class MissingStateCheck {
             + "': the namespace of ZooKeeper has another cluster of this name",
         observed
             .all(ConfigMap.class)
-            .filter(
-                map ->
-                    map.getMetadata().getName().equals(OwnerObject.name(plan.name()))
-                        && !map.getMetadata()
-                            .getNamespace()
-                            .equals(plan.spec().namespaces().kafka()))
+            .filter(map ->
+                map.getMetadata().getName().equals(OwnerObject.name(plan.name()))
+                    && !map.getMetadata().getNamespace().equals(plan.spec().namespaces().kafka()))
             .map(Ownership::named)
             .toList(),
         "give the cluster another name or namespace");

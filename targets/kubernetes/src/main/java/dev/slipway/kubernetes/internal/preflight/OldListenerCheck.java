@@ -50,10 +50,9 @@ public final class OldListenerCheck {
     boolean keepsHosts =
         deployed.brokerIds().stream()
             .filter(next.brokerIds()::contains)
-            .allMatch(
-                id ->
-                    host(deployed, id, old).isEmpty()
-                        || host(deployed, id, old).equals(host(next, id, old)));
+            .allMatch(id ->
+                host(deployed, id, old).isEmpty()
+                    || host(deployed, id, old).equals(host(next, id, old)));
     return Optional.of("with a certificate for the new hosts")
         .filter(reason -> old.security().encrypts() && !keepsHosts);
   }

@@ -193,11 +193,10 @@ public final class RequiredPermissions {
     Map<String, List<ResourceRule>> rules = rules(wanted);
     List<Permission> unseen =
         wanted.stream()
-            .filter(
-                permission ->
-                    permission.namespace().isEmpty()
-                        || rules.getOrDefault(permission.namespace(), List.of()).stream()
-                            .noneMatch(rule -> grants(rule, permission)))
+            .filter(permission ->
+                permission.namespace().isEmpty()
+                    || rules.getOrDefault(permission.namespace(), List.of()).stream()
+                        .noneMatch(rule -> grants(rule, permission)))
             .toList();
     List<Boolean> allowed =
         requests.atOnce(

@@ -229,10 +229,9 @@ public final class RetainedVolumeCheck {
     return observed
         .all(PersistentVolumeClaim.class)
         .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
-        .filter(
-            claim ->
-                Stream.of(NodeRole.values())
-                    .anyMatch(role -> isOf(rendered, role, claim.getMetadata().getLabels())));
+        .filter(claim ->
+            Stream.of(NodeRole.values())
+                .anyMatch(role -> isOf(rendered, role, claim.getMetadata().getLabels())));
   }
 
   private static boolean isOf(RenderedPlan rendered, NodeRole role, Map<String, String> labels) {

@@ -54,17 +54,15 @@ public final class StorageClassCheck {
   /** Returns the templates from which a StatefulSet would create claims, besides existing ones. */
   static List<PersistentVolumeClaim> neededTemplates(StatefulSet set, List<String> existing) {
     return VolumeExpansion.templates(set.getSpec()).stream()
-        .filter(
-            template ->
-                IntStream.range(0, set.getSpec().getReplicas())
-                    .mapToObj(
-                        ordinal ->
-                            template.getMetadata().getName()
-                                + "-"
-                                + set.getMetadata().getName()
-                                + "-"
-                                + ordinal)
-                    .anyMatch(claim -> !existing.contains(claim)))
+        .filter(template ->
+            IntStream.range(0, set.getSpec().getReplicas())
+                .mapToObj(ordinal ->
+                    template.getMetadata().getName()
+                        + "-"
+                        + set.getMetadata().getName()
+                        + "-"
+                        + ordinal)
+                .anyMatch(claim -> !existing.contains(claim)))
         .toList();
   }
 
@@ -92,14 +90,13 @@ public final class StorageClassCheck {
   static Optional<String> whyNoClassForNewNodes(
       PersistentVolumeClaim claim, List<StorageClass> classes) {
     return whyNoClass(claim, classes)
-        .map(
-            reason ->
-                claim.getSpec().getStorageClassName() == null
-                    ? reason
-                        + ". Name a class with storage(persistent(\"10Gi\", \"CLASS\")). Or, if the data may be lost with the pods, use storage(ephemeral()) ["
-                        + ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()
-                        + "]"
-                    : reason);
+        .map(reason ->
+            claim.getSpec().getStorageClassName() == null
+                ? reason
+                    + ". Name a class with storage(persistent(\"10Gi\", \"CLASS\")). Or, if the data may be lost with the pods, use storage(ephemeral()) ["
+                    + ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()
+                    + "]"
+                : reason);
   }
 
   /** Checks whether a free volume has the class of a claim, which then needs no StorageClass. */

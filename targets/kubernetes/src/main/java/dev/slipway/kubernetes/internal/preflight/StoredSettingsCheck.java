@@ -76,16 +76,15 @@ final class StoredSettingsCheck {
 
   private void checkBroker(String owner, Map<String, Optional<String>> settings) {
     SettingsCatalog next = SettingsCatalog.kafkaBroker(upgrade.to());
-    settings.forEach(
-        (name, value) -> {
-          if (isRemoved(name, SettingsCatalog.kafkaBroker(), next)) {
-            ignored.add(place(owner, name, value) + " (removed)");
-          }
-          value
-              .flatMap(text -> next.rejectionOf(name, text))
-              .ifPresent(
-                  limit -> ignored.add(place(owner, name, value) + " (expected: " + limit + ")"));
-        });
+    settings.forEach((name, value) -> {
+      if (isRemoved(name, SettingsCatalog.kafkaBroker(), next)) {
+        ignored.add(place(owner, name, value) + " (removed)");
+      }
+      value
+          .flatMap(text -> next.rejectionOf(name, text))
+          .ifPresent(
+              limit -> ignored.add(place(owner, name, value) + " (expected: " + limit + ")"));
+    });
   }
 
   private void checkTopic(String topic, String name, Optional<String> value) {
@@ -109,18 +108,17 @@ final class StoredSettingsCheck {
         && KafkaDefect.UNCHECKED_SEGMENT_SIZE.affects(upgrade.to()))) {
       value
           .flatMap(text -> next.rejectionOf(name, text))
-          .ifPresent(
-              limit -> {
-                String valid = name + "=" + minimum(next, name).orElse("VALUE");
-                refusals.add(
-                    Finding.of(
-                        place(owner, name, value),
-                        "",
-                        limit + ", or the brokers with this topic can't start",
-                        isSpecified(topic, name, value)
-                            ? deployFirst("with " + valid)
-                            : command(topic, "--add-config " + valid)));
-              });
+          .ifPresent(limit -> {
+            String valid = name + "=" + minimum(next, name).orElse("VALUE");
+            refusals.add(
+                Finding.of(
+                    place(owner, name, value),
+                    "",
+                    limit + ", or the brokers with this topic can't start",
+                    isSpecified(topic, name, value)
+                        ? deployFirst("with " + valid)
+                        : command(topic, "--add-config " + valid)));
+          });
     }
   }
 

@@ -35,10 +35,8 @@ public final class SuspendedStatefulSets {
     List<String> refused =
         difference.rendered().plan().workloads().stream()
             .filter(workload -> isWithheld(workload, difference))
-            .filter(
-                workload ->
-                    !shape(workload, deployed, difference)
-                        .equals(shape(workload, next, difference)))
+            .filter(workload ->
+                !shape(workload, deployed, difference).equals(shape(workload, next, difference)))
             .map(WorkloadPlan::name)
             .toList();
     if (!refused.isEmpty()) {
@@ -94,9 +92,8 @@ public final class SuspendedStatefulSets {
     }
     if (role == NodeRole.CONTROLLER) {
       return MigrationSpec.controllersOf(spec)
-          .map(
-              controllers ->
-                  List.<Object>of(controllers.controllers(), NodeStorage.of(controllers)))
+          .map(controllers ->
+              List.<Object>of(controllers.controllers(), NodeStorage.of(controllers)))
           .orElse(List.of());
     }
     return spec.quorum() instanceof CombinedKraft

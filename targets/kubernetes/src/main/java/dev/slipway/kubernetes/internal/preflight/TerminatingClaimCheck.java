@@ -57,11 +57,10 @@ public final class TerminatingClaimCheck {
     TerminatingClaim.requireNone(
         goal.name(),
         claims.stream()
-            .filter(
-                claim ->
-                    endsInStage(claim, difference)
-                        || restartsLater(claim, stage.plan(), later)
-                        || isRemoved(claim, stage.plan(), goal))
+            .filter(claim ->
+                endsInStage(claim, difference)
+                    || restartsLater(claim, stage.plan(), later)
+                    || isRemoved(claim, stage.plan(), goal))
             .toList());
   }
 

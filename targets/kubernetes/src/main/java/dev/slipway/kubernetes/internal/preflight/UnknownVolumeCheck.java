@@ -53,34 +53,29 @@ final class UnknownVolumeCheck {
     String namespace = rendered.plan().spec().namespaces().kafka();
     List<String> findings = new ArrayList<>();
     templates(rendered)
-        .forEach(
-            (name, template) -> {
-              Optional<PersistentVolumeClaim> claim =
-                  claims.stream()
-                      .filter(one -> one.getMetadata().getName().equals(name))
-                      .findFirst();
-              Optional<PersistentVolume> reserved =
-                  volumes.stream()
-                      .filter(UnknownVolumeCheck::isReserved)
-                      .filter(
-                          volume ->
-                              namespace.equals(volume.getSpec().getClaimRef().getNamespace())
-                                  && name.equals(volume.getSpec().getClaimRef().getName()))
-                      .findFirst();
-              if (claim.isEmpty() && reserved.isPresent()) {
-                findings.add(
-                    "PersistentVolume %s is reserved for the claim %s. Create that claim first"
-                        .formatted(reserved.get().getMetadata().getName(), name));
-              } else if (claim
-                  .filter(
-                      one ->
-                          !Ownership.isOf(cluster, one)
-                              && !isDeclaredEmpty(one)
-                              && (reserved.isPresent() || mayHaveData(one)))
-                  .isPresent()) {
-                findings.add(name + ": " + commands(namespace, name, template));
-              }
-            });
+        .forEach((name, template) -> {
+          Optional<PersistentVolumeClaim> claim =
+              claims.stream().filter(one -> one.getMetadata().getName().equals(name)).findFirst();
+          Optional<PersistentVolume> reserved =
+              volumes.stream()
+                  .filter(UnknownVolumeCheck::isReserved)
+                  .filter(volume ->
+                      namespace.equals(volume.getSpec().getClaimRef().getNamespace())
+                          && name.equals(volume.getSpec().getClaimRef().getName()))
+                  .findFirst();
+          if (claim.isEmpty() && reserved.isPresent()) {
+            findings.add(
+                "PersistentVolume %s is reserved for the claim %s. Create that claim first"
+                    .formatted(reserved.get().getMetadata().getName(), name));
+          } else if (claim
+              .filter(one ->
+                  !Ownership.isOf(cluster, one)
+                      && !isDeclaredEmpty(one)
+                      && (reserved.isPresent() || mayHaveData(one)))
+              .isPresent()) {
+            findings.add(name + ": " + commands(namespace, name, template));
+          }
+        });
     Findings.requireNone(
         FailureCode.DATA_AT_RISK,
         "Cluster '"

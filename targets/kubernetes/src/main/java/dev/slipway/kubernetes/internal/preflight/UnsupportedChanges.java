@@ -52,26 +52,19 @@ public final class UnsupportedChanges {
     checkBrokers(rendered.plan(), difference.scaling(), refused);
     rendered
         .objects(StatefulSet.class)
-        .forEach(
-            wanted ->
-                difference
-                    .observed()
-                    .like(wanted)
-                    .map(StatefulSet.class::cast)
-                    .ifPresent(
-                        there -> {
-                          checkQuorumSize(rendered.plan(), wanted, there, goal, refused);
-                          if (!difference.volumeMoves().include(wanted)) {
-                            checkStorage(
-                                wanted,
-                                there.getSpec(),
-                                difference.observed(),
-                                defaultClass,
-                                refused);
-                          }
-                          check(
-                              Ownership.named(wanted), wanted.getSpec(), there.getSpec(), refused);
-                        }));
+        .forEach(wanted ->
+            difference
+                .observed()
+                .like(wanted)
+                .map(StatefulSet.class::cast)
+                .ifPresent(there -> {
+                  checkQuorumSize(rendered.plan(), wanted, there, goal, refused);
+                  if (!difference.volumeMoves().include(wanted)) {
+                    checkStorage(
+                        wanted, there.getSpec(), difference.observed(), defaultClass, refused);
+                  }
+                  check(Ownership.named(wanted), wanted.getSpec(), there.getSpec(), refused);
+                }));
     Findings.requireNone(
         FailureCode.UNSUPPORTED_CHANGE,
         "Cluster '" + rendered.plan().name() + "' can't be changed like this",
@@ -164,15 +157,13 @@ public final class UnsupportedChanges {
     Optional<String> fix =
         areSameKind
             ? IntStream.range(0, claims.size())
-                .filter(
-                    i ->
-                        VolumeExpansion.isLarger(before.get(i), claims.get(i))
-                            && !VolumeExpansion.exceedsVolumes(set, claims.get(i), observed))
-                .mapToObj(
-                    i ->
-                        "keep the size "
-                            + before.get(i).getSpec().getResources().getRequests().get("storage")
-                            + " in the specification")
+                .filter(i ->
+                    VolumeExpansion.isLarger(before.get(i), claims.get(i))
+                        && !VolumeExpansion.exceedsVolumes(set, claims.get(i), observed))
+                .mapToObj(i ->
+                    "keep the size "
+                        + before.get(i).getSpec().getResources().getRequests().get("storage")
+                        + " in the specification")
                 .findFirst()
             : Optional.of(
                 claims.size() == 1
@@ -180,18 +171,17 @@ public final class UnsupportedChanges {
                         && claims.get(0).getSpec().getStorageClassName() == null
                     ? "name the StorageClass in storage(...), since the default class is unknown or not the present one"
                     : "keep the deployed storage, or restore a backup into a cluster of another name. Only nodes that have exactly one volume, and keep it, can move to another one");
-    fix.ifPresent(
-        text ->
-            refused.add(
-                Ownership.named(set)
-                    + ": The storage can't change from "
-                    + storage(there)
-                    + " to "
-                    + storage(set.getSpec())
-                    + "."
-                    + (areSameKind ? "" : presentClasses(set, observed))
-                    + "\n      fix: "
-                    + text));
+    fix.ifPresent(text ->
+        refused.add(
+            Ownership.named(set)
+                + ": The storage can't change from "
+                + storage(there)
+                + " to "
+                + storage(set.getSpec())
+                + "."
+                + (areSameKind ? "" : presentClasses(set, observed))
+                + "\n      fix: "
+                + text));
   }
 
   private static void check(

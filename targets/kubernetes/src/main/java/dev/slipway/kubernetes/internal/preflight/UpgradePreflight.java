@@ -73,14 +73,12 @@ public record UpgradePreflight(
     }
     read(admin)
         .map(stored -> new StoredSettingsCheck(upgrade, stored, specified))
-        .ifPresent(
-            check -> {
-              check.require(cluster);
-              check
-                  .warning()
-                  .ifPresent(
-                      warning -> warn(warning, "correct or delete them with kafka-configs.sh"));
-            });
+        .ifPresent(check -> {
+          check.require(cluster);
+          check
+              .warning()
+              .ifPresent(warning -> warn(warning, "correct or delete them with kafka-configs.sh"));
+        });
   }
 
   /**
@@ -108,10 +106,8 @@ public record UpgradePreflight(
     Map<String, Pod> pods = difference.pods();
     return PodNames.nodes(difference.rendered().plan(), NodeRole.BROKER).stream()
         .flatMap(name -> Stream.ofNullable(pods.get(name)))
-        .map(
-            pod ->
-                KafkaUpgrade.versionOf(pod, container)
-                    .orElseGet(() -> KafkaUpgrade.versionOf(running)))
+        .map(pod ->
+            KafkaUpgrade.versionOf(pod, container).orElseGet(() -> KafkaUpgrade.versionOf(running)))
         .toList();
   }
 

@@ -157,14 +157,13 @@ public final class VolumeMoveCheck {
   public static Optional<String> whyNoSpace(Transfer secondReplicas, Set<String> topics) {
     return secondReplicas.excesses().stream()
         .findFirst()
-        .flatMap(
-            excess ->
-                refusal(
-                    "with second replicas of "
-                        + ShortList.of(List.copyOf(topics), MAX_NAMES)
-                        + ", "
-                        + excess,
-                    "give these topics a second replica on brokers with free space, such as added ones, or shorten their retention"));
+        .flatMap(excess ->
+            refusal(
+                "with second replicas of "
+                    + ShortList.of(List.copyOf(topics), MAX_NAMES)
+                    + ", "
+                    + excess,
+                "give these topics a second replica on brokers with free space, such as added ones, or shorten their retention"));
   }
 
   /** Stops a move that has begun, if there is a finding about its next node. */

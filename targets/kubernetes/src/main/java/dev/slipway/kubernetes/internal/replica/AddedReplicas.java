@@ -112,11 +112,9 @@ public record AddedReplicas(
     missing(present, brokers, hasOneBroker && brokers.size() > 1)
         .forEach(partition -> after.put(partition.topic(), partition.brokers().size()));
     List<Delta> deltas = new ArrayList<>();
-    after.forEach(
-        (topic, count) ->
-            deltas.add(
-                Delta.of(
-                    new Subject.Topic(topic), Subject.Topic.REPLICAS, before.get(topic), count)));
+    after.forEach((topic, count) ->
+        deltas.add(
+            Delta.of(new Subject.Topic(topic), Subject.Topic.REPLICAS, before.get(topic), count)));
     return deltas;
   }
 
@@ -134,10 +132,9 @@ public record AddedReplicas(
     add();
     minimum(plan)
         .filter(value -> admin.replicas().racks().size() >= plan.brokers().size())
-        .ifPresent(
-            value ->
-                new DynamicBrokerConfigs(plan, admin, tracker)
-                    .update(Map.of(MINIMUM, value.toString())));
+        .ifPresent(value ->
+            new DynamicBrokerConfigs(plan, admin, tracker)
+                .update(Map.of(MINIMUM, value.toString())));
   }
 
   /**

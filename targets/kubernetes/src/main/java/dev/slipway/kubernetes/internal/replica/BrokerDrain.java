@@ -150,15 +150,14 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
           context()
               + "topics have more replicas than there would be brokers; nothing was changed\n"
               + crowded.entrySet().stream()
-                  .map(
-                      topic ->
-                          "  - "
-                              + topic.getKey()
-                              + ": "
-                              + topic.getValue()
-                              + " (expected: at most "
-                              + next.brokers().size()
-                              + ")\n")
+                  .map(topic ->
+                      "  - "
+                          + topic.getKey()
+                          + ": "
+                          + topic.getValue()
+                          + " (expected: at most "
+                          + next.brokers().size()
+                          + ")\n")
                   .collect(Collectors.joining())
               + "  fix: keep as many brokers as these topics have replicas, or reduce the replication factor of these topics first");
     }

@@ -49,16 +49,13 @@ public record BrokerVolumes(Map<Integer, Long> capacities, boolean areAsNow) {
       BiPredicate<String, String> isClaimOf,
       List<PersistentVolumeClaim> claims) {
     Map<Integer, Long> capacities = new HashMap<>();
-    pods.forEach(
-        (broker, pod) ->
-            claims.stream()
-                .filter(claim -> isClaimOf.test(claim.getMetadata().getName(), pod))
-                .flatMap(claim -> Stream.ofNullable(claim.getStatus()))
-                .flatMap(status -> Stream.ofNullable(status.getCapacity().get("storage")))
-                .forEach(
-                    size ->
-                        capacities.merge(
-                            broker, size.getNumericalAmount().longValue(), Long::sum)));
+    pods.forEach((broker, pod) ->
+        claims.stream()
+            .filter(claim -> isClaimOf.test(claim.getMetadata().getName(), pod))
+            .flatMap(claim -> Stream.ofNullable(claim.getStatus()))
+            .flatMap(status -> Stream.ofNullable(status.getCapacity().get("storage")))
+            .forEach(size ->
+                capacities.merge(broker, size.getNumericalAmount().longValue(), Long::sum)));
     return new BrokerVolumes(capacities, true);
   }
 

@@ -56,10 +56,9 @@ public record LeaderChoice(
         candidates.stream()
             .reduce(
                 BinaryOperator.maxBy(
-                    Comparator.comparing(
-                        broker ->
-                            Objects.requireNonNull(
-                                ends.getOrDefault(broker, Map.of()).get(partition)))))
+                    Comparator.comparing(broker ->
+                        Objects.requireNonNull(
+                            ends.getOrDefault(broker, Map.of()).get(partition)))))
             .ifPresent(leader -> leaders.put(partition, leader));
       }
     }

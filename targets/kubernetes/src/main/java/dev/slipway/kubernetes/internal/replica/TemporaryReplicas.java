@@ -38,15 +38,14 @@ public record TemporaryReplicas(
     alone.stream()
         .filter(partition -> !serving.containsKey(partition.brokers().get(0)))
         .findFirst()
-        .ifPresent(
-            partition -> {
-              throw new IllegalStateException(
-                  "the only replica of "
-                      + partition.name()
-                      + " is on broker "
-                      + partition.brokers().get(0)
-                      + ", which is not registered");
-            });
+        .ifPresent(partition -> {
+          throw new IllegalStateException(
+              "the only replica of "
+                  + partition.name()
+                  + " is on broker "
+                  + partition.brokers().get(0)
+                  + ", which is not registered");
+        });
     if (alone.isEmpty()) {
       return;
     }
@@ -96,12 +95,10 @@ public record TemporaryReplicas(
 
   /** Returns the acceptance of {@link #remove}, for the topics that are recorded by then. */
   public static Acceptance removal(Supplier<Set<SecondCopy>> noted) {
-    return Acceptance.changing(
-        delta ->
-            delta.path().equals(Subject.Topic.REPLICAS)
-                && delta.after().equals(Optional.of("1"))
-                && noted.get().stream()
-                    .anyMatch(copy -> copy.topic().equals(delta.subject().name())));
+    return Acceptance.changing(delta ->
+        delta.path().equals(Subject.Topic.REPLICAS)
+            && delta.after().equals(Optional.of("1"))
+            && noted.get().stream().anyMatch(copy -> copy.topic().equals(delta.subject().name())));
   }
 
   /** Removes the temporary replicas, except where the replicas were changed meanwhile. */

@@ -40,13 +40,11 @@ public record Transfer(
   /** Returns a sentence with the receiving brokers whose capacity is unknown, if there are any. */
   public Optional<String> unchecked() {
     Set<Integer> brokers = new TreeSet<>();
-    received.forEach(
-        (broker, bytes) -> {
-          if (sizes.unread().contains(broker)
-              || (bytes >= MEBIBYTE && capacity(broker).isEmpty())) {
-            brokers.add(broker);
-          }
-        });
+    received.forEach((broker, bytes) -> {
+      if (sizes.unread().contains(broker) || (bytes >= MEBIBYTE && capacity(broker).isEmpty())) {
+        brokers.add(broker);
+      }
+    });
     return brokers.isEmpty()
         ? Optional.empty()
         : Optional.of("the capacity of " + NameList.of("broker", brokers) + " is unknown");
@@ -62,18 +60,15 @@ public record Transfer(
     long total = sizes.held(broker) + bytes;
     return capacity(broker)
         .filter(capacity -> total > capacity)
-        .map(
-            capacity ->
-                "broker %s would hold %s, but its volume has %s"
-                    .formatted(broker, mebibytes(total), mebibytes(capacity)))
-        .or(
-            () ->
-                Optional.ofNullable(sizes.free().get(broker))
-                    .filter(free -> bytes > free)
-                    .map(
-                        free ->
-                            "broker %s would receive %s, but its disk has %s free"
-                                .formatted(broker, mebibytes(bytes), mebibytes(free))));
+        .map(capacity ->
+            "broker %s would hold %s, but its volume has %s"
+                .formatted(broker, mebibytes(total), mebibytes(capacity)))
+        .or(() ->
+            Optional.ofNullable(sizes.free().get(broker))
+                .filter(free -> bytes > free)
+                .map(free ->
+                    "broker %s would receive %s, but its disk has %s free"
+                        .formatted(broker, mebibytes(bytes), mebibytes(free))));
   }
 
   /**

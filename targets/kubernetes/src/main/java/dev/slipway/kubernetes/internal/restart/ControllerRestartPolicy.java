@@ -29,12 +29,11 @@ record ControllerRestartPolicy(Supplier<ControllerLook> status) implements Resta
     ControllerLook now = status.get();
     return now.whyNotWhole()
         .filter(reason -> !now.behind().equals(List.of(controller.id())))
-        .or(
-            () ->
-                Optional.of(
-                        "the KRaft quorum does not include "
-                            + NameList.of("controller", now.strangers())
-                            + " yet")
-                    .filter(reason -> !now.strangers().isEmpty()));
+        .or(() ->
+            Optional.of(
+                    "the KRaft quorum does not include "
+                        + NameList.of("controller", now.strangers())
+                        + " yet")
+                .filter(reason -> !now.strangers().isEmpty()));
   }
 }

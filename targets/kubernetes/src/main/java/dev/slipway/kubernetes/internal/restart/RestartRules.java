@@ -25,9 +25,8 @@ record RestartRules(WorkloadPlan workload, Predicate<String> serves, Predicate<S
   /** Returns those nodes that neither serve, nor are needed, nor are used by Kafka. */
   List<NodePlan> idle(List<NodePlan> nodes, Set<Integer> registered) {
     return nodes.stream()
-        .filter(
-            node ->
-                !serves.test(node.name()) && !mayBeNeeded(node) && !registered.contains(node.id()))
+        .filter(node ->
+            !serves.test(node.name()) && !mayBeNeeded(node) && !registered.contains(node.id()))
         .toList();
   }
 
@@ -43,13 +42,10 @@ record RestartRules(WorkloadPlan workload, Predicate<String> serves, Predicate<S
   Set<Integer> mayBeRegistered(List<NodePlan> nodes, Map<String, Pod> pods) {
     boolean isInUse = workload.role() == NodeRole.BROKER && serving() > 0;
     return nodes.stream()
-        .filter(
-            node ->
-                isInUse
-                    && !serves.test(node.name())
-                    && Optional.ofNullable(pods.get(node.name()))
-                        .filter(PodHealth::runs)
-                        .isPresent())
+        .filter(node ->
+            isInUse
+                && !serves.test(node.name())
+                && Optional.ofNullable(pods.get(node.name())).filter(PodHealth::runs).isPresent())
         .map(NodePlan::id)
         .collect(Collectors.toCollection(HashSet::new));
   }

@@ -66,12 +66,10 @@ public record RollbackRestart(
 
   private List<NodePlan> own(WorkloadPlan workload) {
     return workload.nodes().stream()
-        .filter(
-            node ->
-                Optional.ofNullable(pod(workload, node.name()).get())
-                    .filter(
-                        pod -> pod.getMetadata().getAnnotations().containsKey(Labels.NODE_HASHES))
-                    .isPresent())
+        .filter(node ->
+            Optional.ofNullable(pod(workload, node.name()).get())
+                .filter(pod -> pod.getMetadata().getAnnotations().containsKey(Labels.NODE_HASHES))
+                .isPresent())
         .toList();
   }
 

@@ -165,10 +165,9 @@ public final class RollingRestart {
           idle(
               workload,
               nodes.stream()
-                  .filter(
-                      node ->
-                          !(othersServe && readiness.mayRecover(node.name()))
-                              && !readiness.loadsLogs(node.name()))
+                  .filter(node ->
+                      !(othersServe && readiness.mayRecover(node.name()))
+                          && !readiness.loadsLogs(node.name()))
                   .toList());
       if (!idle.isEmpty()) {
         total = idle.size();

@@ -100,10 +100,9 @@ final class SequentialRestart {
       tracker
           .deadline()
           .poll(MIN_INTERVAL, MAX_INTERVAL, whyNotNow::get, Optional::isEmpty)
-          .ifPresent(
-              last -> {
-                throw stuck(node, last);
-              });
+          .ifPresent(last -> {
+            throw stuck(node, last);
+          });
     }
   }
 
@@ -179,11 +178,10 @@ final class SequentialRestart {
     Optional<NodePlan> allowed =
         nodes.stream()
             .limit(CHECKED_AT_ONCE)
-            .filter(
-                node ->
-                    !tracker.deadline().passed()
-                        && mayRestart.test(node)
-                        && unreachableOthers.apply(node).isEmpty())
+            .filter(node ->
+                !tracker.deadline().passed()
+                    && mayRestart.test(node)
+                    && unreachableOthers.apply(node).isEmpty())
             .findFirst();
     Collections.rotate(nodes, -Math.min(CHECKED_AT_ONCE, nodes.size()));
     return allowed;

@@ -43,8 +43,7 @@ final class ZooKeeperRestartPolicy implements RestartPolicy {
   public Optional<String> whyNotNow(NodePlan server) {
     ZooKeeperQuorumStatus now = status.get();
     return now.whyNotWhole()
-        .filter(
-            reason ->
-                now.leader().isEmpty() || !now.silent().keySet().equals(Set.of(server.name())));
+        .filter(reason ->
+            now.leader().isEmpty() || !now.silent().keySet().equals(Set.of(server.name())));
   }
 }

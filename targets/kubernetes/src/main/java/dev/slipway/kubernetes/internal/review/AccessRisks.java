@@ -73,18 +73,17 @@ public final class AccessRisks {
     boolean wasClosed = before.values().stream().noneMatch(Listener::admitsAnonymous);
     List<ChangeRisk> risks = new ArrayList<>();
     Listener.of(next)
-        .forEach(
-            (name, listener) -> {
-              Listener former = before.get(name);
-              Delta cause =
-                  Delta.of(
-                      new Subject.Options(),
-                      FieldPath.of("listeners").element(name).toString(),
-                      former == null ? null : former.protocol,
-                      listener.protocol);
-              codes(former, listener, wasClosed)
-                  .forEach(code -> risks.add(ChangeRisk.ofDeltas(code, List.of(cause), name)));
-            });
+        .forEach((name, listener) -> {
+          Listener former = before.get(name);
+          Delta cause =
+              Delta.of(
+                  new Subject.Options(),
+                  FieldPath.of("listeners").element(name).toString(),
+                  former == null ? null : former.protocol,
+                  listener.protocol);
+          codes(former, listener, wasClosed)
+              .forEach(code -> risks.add(ChangeRisk.ofDeltas(code, List.of(cause), name)));
+        });
     return risks;
   }
 
@@ -120,19 +119,16 @@ public final class AccessRisks {
       return List.of();
     }
     return open.stream()
-        .map(
-            port ->
-                ChangeRisk.ofDeltas(
-                    RiskCode.OPEN_EXTERNAL_NODES,
-                    List.of(
-                        Delta.of(
-                            new Subject.Options(),
-                            DocumentPlaces.of(port.place()),
-                            null,
-                            port.exposure().orElseThrow().kind())),
-                    port.server() == PortAccess.Server.KAFKA
-                        ? "listener " + port.name()
-                        : port.name()))
+        .map(port ->
+            ChangeRisk.ofDeltas(
+                RiskCode.OPEN_EXTERNAL_NODES,
+                List.of(
+                    Delta.of(
+                        new Subject.Options(),
+                        DocumentPlaces.of(port.place()),
+                        null,
+                        port.exposure().orElseThrow().kind())),
+                port.server() == PortAccess.Server.KAFKA ? "listener " + port.name() : port.name()))
         .toList();
   }
 

@@ -38,19 +38,17 @@ final class NetworkPolicyRisks {
     Map<String, List<NetworkPeerSpec>> planned = byListener(next, after);
     former.keySet().retainAll(listeners);
     planned.keySet().retainAll(listeners);
-    planned.forEach(
-        (listener, peers) ->
-            shutOut(
-                    "listener " + listener,
-                    Optional.ofNullable(former.remove(listener)),
-                    peers,
-                    options)
-                .ifPresent(risks::add));
+    planned.forEach((listener, peers) ->
+        shutOut(
+                "listener " + listener,
+                Optional.ofNullable(former.remove(listener)),
+                peers,
+                options)
+            .ifPresent(risks::add));
     former
         .keySet()
-        .forEach(
-            listener ->
-                risks.add(ChangeRisk.ofDeltas(RiskCode.UNRESTRICTED_LISTENER, options, listener)));
+        .forEach(listener ->
+            risks.add(ChangeRisk.ofDeltas(RiskCode.UNRESTRICTED_LISTENER, options, listener)));
     if (!before.scrapers().equals(after.scrapers())) {
       scrapers(next, after)
           .ifPresentOrElse(
@@ -127,14 +125,13 @@ final class NetworkPolicyRisks {
 
   private static List<String> texts(List<NetworkPeerSpec> peers) {
     return peers.stream()
-        .map(
-            peer ->
-                "pods"
-                    + (peer.podLabels().isEmpty() ? "" : " with " + peer.podLabels())
-                    + peer.namespace().map(name -> " in namespace " + name).orElse("")
-                    + (peer.namespaceLabels().isEmpty()
-                        ? ""
-                        : " in namespaces with " + peer.namespaceLabels()))
+        .map(peer ->
+            "pods"
+                + (peer.podLabels().isEmpty() ? "" : " with " + peer.podLabels())
+                + peer.namespace().map(name -> " in namespace " + name).orElse("")
+                + (peer.namespaceLabels().isEmpty()
+                    ? ""
+                    : " in namespaces with " + peer.namespaceLabels()))
         .toList();
   }
 }

@@ -115,10 +115,9 @@ public final class Review {
         // The rest of an approved change has its approval, also while pods are still starting.
         consent.begunApprovals().stream()
             .min(Comparator.naturalOrder())
-            .orElseGet(
-                () ->
-                    (isNew ? approvalOfNewCluster(all) : approval(all, !unspecified.isEmpty()))
-                        + (notCompared.stream().anyMatch(NotCompared::isFailure) ? PARTIAL : "")),
+            .orElseGet(() ->
+                (isNew ? approvalOfNewCluster(all) : approval(all, !unspecified.isEmpty()))
+                    + (notCompared.stream().anyMatch(NotCompared::isFailure) ? PARTIAL : "")),
         // The plan after a migration also has the errors that its phases have made obsolete.
         target
             .skipped()
@@ -142,12 +141,10 @@ public final class Review {
   private List<ChangeStep> completion() {
     boolean hasAllTopics = target.admission().updateScope().topics().isEmpty();
     return cluster.state().stream()
-        .filter(
-            state ->
-                hasAllTopics ? state.isUnfinished() : state.read(StateField.UNFINISHED).isPresent())
-        .map(
-            state ->
-                ChangeItem.of(Action.PATCH, state.object(), ChangeReason.INTERRUPTED_CHANGE.of()))
+        .filter(state ->
+            hasAllTopics ? state.isUnfinished() : state.read(StateField.UNFINISHED).isPresent())
+        .map(state ->
+            ChangeItem.of(Action.PATCH, state.object(), ChangeReason.INTERRUPTED_CHANGE.of()))
         .map(change -> new ChangeStep(Step.Kind.OBJECTS, "", List.of(change)))
         .toList();
   }
@@ -167,12 +164,9 @@ public final class Review {
         item -> Optional.ofNullable(ofObjects.get(item.subject())).map(item::refused).orElse(item);
     return Stream.concat(
             steps.stream()
-                .map(
-                    step ->
-                        new ChangeStep(
-                            step.kind(),
-                            step.subject(),
-                            step.changes().stream().map(mark).toList())),
+                .map(step ->
+                    new ChangeStep(
+                        step.kind(), step.subject(), step.changes().stream().map(mark).toList())),
             others.stream())
         .toList();
   }
@@ -181,14 +175,13 @@ public final class Review {
     List<ChangeRisk> risks =
         new ArrayList<>(
             options
-                .map(
-                    changed ->
-                        SpecRisks.of(
-                            deployed.orElseThrow(),
-                            goal,
-                            changed,
-                            work.inKafka(),
-                            cluster.riskContext()))
+                .map(changed ->
+                    SpecRisks.of(
+                        deployed.orElseThrow(),
+                        goal,
+                        changed,
+                        work.inKafka(),
+                        cluster.riskContext()))
                 .orElseGet(() -> DeltaRisks.of(work.inKafka(), cluster.riskContext())));
     risks.addAll(cluster.requested().ofRestoredAcls(work.inKafka()));
     Set<RemovedCertificate> removed =
@@ -210,15 +203,12 @@ public final class Review {
         new HashSet<>(ChangeSet.of(work.steps()).objects().getOrDefault(Action.RESTART, Set.of()));
     // A ZooKeeper server that is removed restarts first if it leads.
     goal.workload(NodeRole.ZOOKEEPER)
-        .ifPresent(
-            servers ->
-                difference.pods().keySet().stream()
-                    .filter(
-                        pod ->
-                            pod.matches(Pattern.quote(servers.name()) + "-\\d+")
-                                && !PodNames.nodes(goal).contains(pod))
-                    .forEach(
-                        pod -> pods.add(ResourceRef.pod(servers.identity().namespace(), pod))));
+        .ifPresent(servers ->
+            difference.pods().keySet().stream()
+                .filter(pod ->
+                    pod.matches(Pattern.quote(servers.name()) + "-\\d+")
+                        && !PodNames.nodes(goal).contains(pod))
+                .forEach(pod -> pods.add(ResourceRef.pod(servers.identity().namespace(), pod))));
     for (Stage next : stages) {
       for (NodeRole role : next.restarts()) {
         pods.addAll(pods(goal, role));
@@ -228,14 +218,10 @@ public final class Review {
     if (deployed.isPresent() && !goal.listenersChangeLive()) {
       // A broker that starts before it has its address restarts for it.
       goal.brokers().stream()
-          .filter(
-              broker ->
-                  broker.listeners().stream()
-                      .anyMatch(listener -> listener.advertised().comesLater()))
-          .forEach(
-              broker ->
-                  pods.add(
-                      ResourceRef.pod(PodNames.namespace(goal, NodeRole.BROKER), broker.name())));
+          .filter(broker ->
+              broker.listeners().stream().anyMatch(listener -> listener.advertised().comesLater()))
+          .forEach(broker ->
+              pods.add(ResourceRef.pod(PodNames.namespace(goal, NodeRole.BROKER), broker.name())));
     }
     return pods;
   }
@@ -295,17 +281,14 @@ public final class Review {
     return ChangeDigest.of(
         Stream.concat(Stream.of(target.providers().json().write(goal.spec())), patches()),
         steps.stream()
-            .map(
-                step ->
-                    new ChangeStep(
-                        step.kind(),
-                        step.subject(),
-                        step.changes().stream()
-                            .filter(
-                                change ->
-                                    change.action() == Action.REMOVE
-                                        || change.action() == Action.REFUSE)
-                            .toList()))
+            .map(step ->
+                new ChangeStep(
+                    step.kind(),
+                    step.subject(),
+                    step.changes().stream()
+                        .filter(change ->
+                            change.action() == Action.REMOVE || change.action() == Action.REFUSE)
+                        .toList()))
             .filter(step -> !step.changes().isEmpty())
             .toList());
   }

@@ -79,12 +79,11 @@ public final class SpecChanges {
     after = areEqual ? Map.of() : leaves(next, json);
     Map<FieldPath, String> former = SpecOutline.optionalParts(deployed);
     SpecOutline.optionalParts(next)
-        .forEach(
-            (path, outline) -> {
-              if (former.remove(path) == null) {
-                parts.add(new OptionChange.OfPart(path, true, outline, List.of()));
-              }
-            });
+        .forEach((path, outline) -> {
+          if (former.remove(path) == null) {
+            parts.add(new OptionChange.OfPart(path, true, outline, List.of()));
+          }
+        });
     former.keySet().forEach(path -> parts.add(new OptionChange.OfPart(path, false, "", List.of())));
     defaults =
         parts.isEmpty()
@@ -211,13 +210,12 @@ public final class SpecChanges {
         .filter(list -> option.startsWith(list) && option.isElement(list.size()))
         .findFirst()
         .map(list -> option.first(list.size() + 1))
-        .map(
-            path ->
-                new ValueChange(
-                    ValueChange.Kind.FIELD,
-                    path,
-                    Optional.ofNullable(before.get(path.property("name"))),
-                    Optional.ofNullable(after.get(path.property("name")))))
+        .map(path ->
+            new ValueChange(
+                ValueChange.Kind.FIELD,
+                path,
+                Optional.ofNullable(before.get(path.property("name"))),
+                Optional.ofNullable(after.get(path.property("name")))))
         .filter(element -> element.before().isPresent() != element.after().isPresent());
   }
 
@@ -238,14 +236,13 @@ public final class SpecChanges {
 
   private List<Delta> deltas(Stream<ValueChange> some) {
     return some.map(option -> element(option.path()).orElse(option))
-        .map(
-            option ->
-                new Delta(
-                    new Subject.Options(),
-                    option.path().toString(),
-                    option.before().map(Value::text),
-                    option.after().map(Value::text),
-                    Reason.DIFFERS))
+        .map(option ->
+            new Delta(
+                new Subject.Options(),
+                option.path().toString(),
+                option.before().map(Value::text),
+                option.after().map(Value::text),
+                Reason.DIFFERS))
         .distinct()
         .toList();
   }

@@ -46,10 +46,8 @@ public final class SpecOutline {
     return new OptionChanges(
         Stream.concat(
                 parts.entrySet().stream()
-                    .<OptionChange>map(
-                        part ->
-                            new OptionChange.OfPart(
-                                part.getKey(), true, part.getValue(), List.of())),
+                    .<OptionChange>map(part ->
+                        new OptionChange.OfPart(part.getKey(), true, part.getValue(), List.of())),
                 access(spec).filter(line -> !parts.containsKey(path(line))))
             .toList(),
         List.of());
@@ -64,14 +62,10 @@ public final class SpecOutline {
             .build();
     ClusterSpec.Builder restricted =
         open.toBuilder()
-            .kafka(
-                kafka -> {
-                  kafka.settings(spec.kafka().settings());
-                  spec.kafka()
-                      .sasl()
-                      .filter(sasl -> sasl.passwords().isEmpty())
-                      .ifPresent(kafka::sasl);
-                });
+            .kafka(kafka -> {
+              kafka.settings(spec.kafka().settings());
+              spec.kafka().sasl().filter(sasl -> sasl.passwords().isEmpty()).ifPresent(kafka::sasl);
+            });
     spec.security().ifPresent(restricted::security);
     spec.networkPolicies().ifPresent(restricted::networkPolicies);
     spec.monitoring().ifPresent(restricted::monitoring);
@@ -91,36 +85,31 @@ public final class SpecOutline {
   static Map<FieldPath, String> optionalParts(ClusterSpec spec) {
     Map<FieldPath, String> parts = new LinkedHashMap<>();
     spec.listeners()
-        .forEach(
-            listener ->
-                parts.put(
-                    FieldPath.of("listeners").element(listener.name()),
-                    listener.hasExposure() ? listener.exposure().kind() : "for pods"));
+        .forEach(listener ->
+            parts.put(
+                FieldPath.of("listeners").element(listener.name()),
+                listener.hasExposure() ? listener.exposure().kind() : "for pods"));
     spec.security()
-        .ifPresent(
-            security ->
-                parts.put(
-                    FieldPath.of("security"),
-                    Quantities.count(security.users().size(), "user")
-                        + (security.allowAnonymous()
-                            ? ", and anonymous clients may do everything"
-                            : "")));
+        .ifPresent(security ->
+            parts.put(
+                FieldPath.of("security"),
+                Quantities.count(security.users().size(), "user")
+                    + (security.allowAnonymous()
+                        ? ", and anonymous clients may do everything"
+                        : "")));
     spec.mesh().ifPresent(mesh -> parts.put(FieldPath.of("mesh"), mesh.kind()));
     spec.networkPolicies().ifPresent(policies -> parts.put(FieldPath.of("networkPolicies"), ""));
     spec.monitoring()
-        .ifPresent(
-            monitoring -> {
-              parts.put(FieldPath.of("monitoring"), monitoring(monitoring));
-              monitoring
-                  .consumerLag()
-                  .ifPresent(lag -> parts.put(FieldPath.of("monitoring", "consumerLag"), ""));
-              monitoring
-                  .prometheus()
-                  .ifPresent(
-                      server ->
-                          parts.put(
-                              FieldPath.of("monitoring", "prometheus"), volume(server.storage())));
-            });
+        .ifPresent(monitoring -> {
+          parts.put(FieldPath.of("monitoring"), monitoring(monitoring));
+          monitoring
+              .consumerLag()
+              .ifPresent(lag -> parts.put(FieldPath.of("monitoring", "consumerLag"), ""));
+          monitoring
+              .prometheus()
+              .ifPresent(server ->
+                  parts.put(FieldPath.of("monitoring", "prometheus"), volume(server.storage())));
+        });
     return parts;
   }
 

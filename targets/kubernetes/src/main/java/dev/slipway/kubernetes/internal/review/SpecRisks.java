@@ -75,9 +75,8 @@ public final class SpecRisks {
     List<Delta> options = new ArrayList<>(changes.deltas());
     if (deployed.spec().quorum().getClass() != next.spec().quorum().getClass()) {
       // A migration copies the metadata, and has risks of its own.
-      options.removeIf(
-          option ->
-              option.path().startsWith("quorum.") && !option.path().startsWith("quorum.exposure."));
+      options.removeIf(option ->
+          option.path().startsWith("quorum.") && !option.path().startsWith("quorum.exposure."));
     }
     if (deployed.spec().security().isPresent() != next.spec().security().isPresent()) {
       // The options of secured(...) come and go with it, also those that the user has not typed.
@@ -90,13 +89,10 @@ public final class SpecRisks {
     }
     List<Delta> defaults = new ArrayList<>(ChangedDefaults.between(deployed, next).deltas());
     // The change of a value that the brokers have had is rated instead.
-    defaults.removeIf(
-        changed ->
-            inKafka.stream()
-                .anyMatch(
-                    own ->
-                        own.subject().equals(changed.subject())
-                            && own.path().equals(changed.path())));
+    defaults.removeIf(changed ->
+        inKafka.stream()
+            .anyMatch(own ->
+                own.subject().equals(changed.subject()) && own.path().equals(changed.path())));
     all.risks.addAll(
         DeltaRisks.of(
             Stream.of(inKafka, defaults, options).flatMap(List::stream).toList(), context));
@@ -123,22 +119,21 @@ public final class SpecRisks {
     Map<String, ListenerPlan> after = ofClients(next);
 
     ofClients(deployed)
-        .forEach(
-            (name, former) -> {
-              ListenerPlan listener = after.get(name);
-              if (listener == null) {
-                risks.add(ofListener(RiskCode.REMOVED_LISTENER, name, former, null));
-                return;
-              }
-              if (!authentications(listener).containsAll(authentications(former))
-                  || !former.security().protocol().equals(listener.security().protocol())
-                  || former.security() instanceof ListenerSecurity.GivenSasl
-                      != listener.security() instanceof ListenerSecurity.GivenSasl) {
-                risks.add(ofListener(RiskCode.OTHER_PROTOCOL, name, former, listener));
-              } else if (former.port() != listener.port() || mayMove(name)) {
-                risks.add(ofListener(RiskCode.MOVED_LISTENER, name, former, listener));
-              }
-            });
+        .forEach((name, former) -> {
+          ListenerPlan listener = after.get(name);
+          if (listener == null) {
+            risks.add(ofListener(RiskCode.REMOVED_LISTENER, name, former, null));
+            return;
+          }
+          if (!authentications(listener).containsAll(authentications(former))
+              || !former.security().protocol().equals(listener.security().protocol())
+              || former.security() instanceof ListenerSecurity.GivenSasl
+                  != listener.security() instanceof ListenerSecurity.GivenSasl) {
+            risks.add(ofListener(RiskCode.OTHER_PROTOCOL, name, former, listener));
+          } else if (former.port() != listener.port() || mayMove(name)) {
+            risks.add(ofListener(RiskCode.MOVED_LISTENER, name, former, listener));
+          }
+        });
     risks.addAll(AccessRisks.ofChange(deployed, next));
   }
 

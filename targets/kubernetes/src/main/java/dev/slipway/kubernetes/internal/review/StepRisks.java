@@ -37,14 +37,13 @@ public final class StepRisks {
   public static List<ChangeRisk> ofPatches(
       Collection<HasMetadata> changed, ExistingObjects observed) {
     return changed.stream()
-        .flatMap(
-            wanted ->
-                observed
-                    .like(wanted)
-                    .map(there -> PatchRecord.undone(there, wanted))
-                    .filter(paths -> !paths.isEmpty())
-                    .map(paths -> ofPatch(wanted, paths))
-                    .stream())
+        .flatMap(wanted ->
+            observed
+                .like(wanted)
+                .map(there -> PatchRecord.undone(there, wanted))
+                .filter(paths -> !paths.isEmpty())
+                .map(paths -> ofPatch(wanted, paths))
+                .stream())
         .toList();
   }
 

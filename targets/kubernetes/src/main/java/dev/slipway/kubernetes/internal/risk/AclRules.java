@@ -70,11 +70,10 @@ final class AclRules {
   private boolean widensLiteral(AclPlan acl) {
     return acl.isPrefix()
         && before.getOrDefault(acl.user(), List.of()).stream()
-            .anyMatch(
-                former ->
-                    !former.isDenied()
-                        && former.resource().equals(acl.resource())
-                        && former.name().equals(acl.name() + ANY));
+            .anyMatch(former ->
+                !former.isDenied()
+                    && former.resource().equals(acl.resource())
+                    && former.name().equals(acl.name() + ANY));
   }
 
   private static boolean isWide(AclPlan acl) {
@@ -84,13 +83,12 @@ final class AclRules {
   private static boolean isCovered(AclPlan acl, Map<String, List<AclPlan>> byUser) {
     return Stream.of(acl.user(), ANY)
         .flatMap(user -> byUser.getOrDefault(user, List.of()).stream())
-        .anyMatch(
-            wider ->
-                wider.isDenied() == acl.isDenied()
-                    && wider.resource().equals(acl.resource())
-                    && (wider.host().equals(ANY) || wider.host().equals(acl.host()))
-                    && coversName(wider, acl)
-                    && coversOperation(wider, acl));
+        .anyMatch(wider ->
+            wider.isDenied() == acl.isDenied()
+                && wider.resource().equals(acl.resource())
+                && (wider.host().equals(ANY) || wider.host().equals(acl.host()))
+                && coversName(wider, acl)
+                && coversOperation(wider, acl));
   }
 
   private static boolean coversName(AclPlan wider, AclPlan acl) {

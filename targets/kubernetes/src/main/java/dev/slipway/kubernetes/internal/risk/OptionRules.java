@@ -244,11 +244,10 @@ final class OptionRules {
   }
 
   private static Optional<UserPlan> user(Optional<ClusterPlan> of, Delta ofUser) {
-    return of.flatMap(
-        plan ->
-            UserPlan.of(plan.spec(), plan.listeners()).stream()
-                .filter(user -> ofUser.path().startsWith("security.users[" + user.name() + "]"))
-                .findFirst());
+    return of.flatMap(plan ->
+        UserPlan.of(plan.spec(), plan.listeners()).stream()
+            .filter(user -> ofUser.path().startsWith("security.users[" + user.name() + "]"))
+            .findFirst());
   }
 
   /** Checks whether a user can still authenticate in each former way, as the same principal. */

@@ -135,9 +135,8 @@ public final class RiskContext {
       return new TopicDefaults(version())
           .duration(name, settings)
           .or(() -> Optional.ofNullable(settings.get(name)))
-          .or(
-              () ->
-                  SettingsCatalog.kafkaBroker(version()).find(name).flatMap(Setting::defaultValue));
+          .or(() ->
+              SettingsCatalog.kafkaBroker(version()).find(name).flatMap(Setting::defaultValue));
     }
   }
 }

@@ -13,12 +13,11 @@ public final class CallThreads {
     Map<String, String> context = MDC.getCopyOfContextMap();
     ThreadFactory daemons = DaemonThreads.factory(prefix);
     return task ->
-        daemons.newThread(
-            () -> {
-              if (context != null) {
-                MDC.setContextMap(context);
-              }
-              task.run();
-            });
+        daemons.newThread(() -> {
+          if (context != null) {
+            MDC.setContextMap(context);
+          }
+          task.run();
+        });
   }
 }

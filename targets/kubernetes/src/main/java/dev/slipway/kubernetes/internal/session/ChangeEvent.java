@@ -137,15 +137,9 @@ public record ChangeEvent(String action, String kind, String name) {
             ? target
                 .lockedState()
                 .map(ClusterState::object)
-                .or(
-                    () ->
-                        Optional.ofNullable(
-                            target
-                                .client()
-                                .configMaps()
-                                .inNamespace(namespace)
-                                .withName(name)
-                                .get()))
+                .or(() ->
+                    Optional.ofNullable(
+                        target.client().configMaps().inNamespace(namespace).withName(name).get()))
             : Optional.ofNullable(
                 target.client().secrets().inNamespace(namespace).withName(name).get());
     return object.map(found -> found.getMetadata().getUid());

@@ -188,15 +188,14 @@ public final class ClusterCall {
    */
   public void awaitUpdates(Predicate<Arguments> isRepeated) {
     Map.copyOf(CONTINUING)
-        .forEach(
-            (of, earlier) -> {
-              if (of.client().equals(target.options().client())
-                  && of.cluster().equals(target.cluster())
-                  && earlier.request.get(0) instanceof Arguments own
-                  && isRepeated.test(own)) {
-                await(earlier.ended, Deadline.never());
-              }
-            });
+        .forEach((of, earlier) -> {
+          if (of.client().equals(target.options().client())
+              && of.cluster().equals(target.cluster())
+              && earlier.request.get(0) instanceof Arguments own
+              && isRepeated.test(own)) {
+            await(earlier.ended, Deadline.never());
+          }
+        });
   }
 
   private boolean hasOutcomeFor(ClusterCall later, Arguments arguments, boolean isComplete) {
@@ -309,11 +308,10 @@ public final class ClusterCall {
 
   private boolean hasOtherChange() {
     return CONTINUING.values().stream()
-        .anyMatch(
-            call ->
-                !call.ended.isDone()
-                    && call.target.cluster().equals(target.cluster())
-                    && call.target.options().client().equals(target.options().client()));
+        .anyMatch(call ->
+            !call.ended.isDone()
+                && call.target.cluster().equals(target.cluster())
+                && call.target.options().client().equals(target.options().client()));
   }
 
   /** Interrupts the work, and waits for its end even if this thread is interrupted too. */

@@ -22,12 +22,10 @@ public final class ClusterClaims {
     return name.matches(".+-\\d{1,4}")
         && (!isCloned
             || Stream.of(NodeRole.values())
-                .anyMatch(
-                    role ->
-                        name.matches(
-                            Pattern.quote(
-                                    PodNames.DATA_CLAIM + NodeLayout.of(spec, role).statefulSet())
-                                + "-\\d+")));
+                .anyMatch(role ->
+                    name.matches(
+                        Pattern.quote(PodNames.DATA_CLAIM + NodeLayout.of(spec, role).statefulSet())
+                            + "-\\d+")));
   }
 
   /** Checks whether an object is the claim of a controller of a migration to KRaft. */

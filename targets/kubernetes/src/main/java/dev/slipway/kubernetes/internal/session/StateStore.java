@@ -87,12 +87,9 @@ public final class StateStore implements StateValues {
   /** Writes a value, unless the state is missing or has it. */
   public <T> void write(StateField<T> field, T value) {
     state()
-        .ifPresent(
-            state ->
-                StateCodec.patch(state, field, value)
-                    .ifPresent(
-                        patch ->
-                            replace(
-                                () -> Optional.of(writer.mergeProgress(state.object(), patch)))));
+        .ifPresent(state ->
+            StateCodec.patch(state, field, value)
+                .ifPresent(patch ->
+                    replace(() -> Optional.of(writer.mergeProgress(state.object(), patch)))));
   }
 }

@@ -60,11 +60,10 @@ public record UnrenderedFile(KubernetesWriter writer, WorkloadPlan nodes, String
   public void write(String text) {
     configurations().stream()
         .filter(there -> !textIn(there).equals(Optional.of(text)))
-        .forEach(
-            there ->
-                writer.mergeUnrendered(
-                    there,
-                    Map.of(there instanceof Secret ? "stringData" : "data", Map.of(name, text))));
+        .forEach(there ->
+            writer.mergeUnrendered(
+                there,
+                Map.of(there instanceof Secret ? "stringData" : "data", Map.of(name, text))));
   }
 
   /** Checks whether the file is missing or has no text. */

@@ -134,13 +134,12 @@ public final class DynamicBrokerConfigs {
   /** Sets values for all brokers, in one request after the steps for numbers of threads. */
   void set(Map<String, String> values, Duration timeout) {
     Map<String, Optional<String>> changes = new TreeMap<>();
-    values.forEach(
-        (name, value) -> {
-          if (LiveSettings.THREADS.contains(name)) {
-            steps().approach(name, value);
-          }
-          changes.put(name, Optional.of(value));
-        });
+    values.forEach((name, value) -> {
+      if (LiveSettings.THREADS.contains(name)) {
+        steps().approach(name, value);
+      }
+      changes.put(name, Optional.of(value));
+    });
     requireKeptRetention(changes);
     admin.changeAll(changes, timeout);
   }
@@ -196,16 +195,13 @@ public final class DynamicBrokerConfigs {
     if (!files.isEmpty()) {
       inForce(files)
           .values()
-          .forEach(
-              broker ->
-                  broker.forEach(
-                      (name, used) -> {
-                        String wanted = files.getOrDefault(name, "");
-                        if (!isInForce(name, wanted, used)
-                            && startedWith(Map.of(name, wanted), broker)) {
-                          values.put(name, used.value());
-                        }
-                      }));
+          .forEach(broker ->
+              broker.forEach((name, used) -> {
+                String wanted = files.getOrDefault(name, "");
+                if (!isInForce(name, wanted, used) && startedWith(Map.of(name, wanted), broker)) {
+                  values.put(name, used.value());
+                }
+              }));
     }
     return values;
   }
@@ -236,18 +232,17 @@ public final class DynamicBrokerConfigs {
     }
     Map<String, Optional<String>> others = new TreeMap<>();
     for (Map<String, SettingInForce> broker : admin.settings(files.keySet(), running()).values()) {
-      files.forEach(
-          (name, wanted) -> {
-            if (!isInForce(name, wanted, broker.get(name))) {
-              others.merge(
-                  name,
-                  Optional.ofNullable(broker.get(name)).map(SettingInForce::value),
-                  (first, next) ->
-                      losesRecords(name, next, wanted) && !losesRecords(name, first, wanted)
-                          ? next
-                          : first);
-            }
-          });
+      files.forEach((name, wanted) -> {
+        if (!isInForce(name, wanted, broker.get(name))) {
+          others.merge(
+              name,
+              Optional.ofNullable(broker.get(name)).map(SettingInForce::value),
+              (first, next) ->
+                  losesRecords(name, next, wanted) && !losesRecords(name, first, wanted)
+                      ? next
+                      : first);
+        }
+      });
     }
     return others;
   }
@@ -290,13 +285,10 @@ public final class DynamicBrokerConfigs {
     Map<String, String> differing = new TreeMap<>(files);
     differing
         .entrySet()
-        .removeIf(
-            wanted ->
-                inForce.values().stream()
-                    .allMatch(
-                        broker ->
-                            isInForce(
-                                wanted.getKey(), wanted.getValue(), broker.get(wanted.getKey()))));
+        .removeIf(wanted ->
+            inForce.values().stream()
+                .allMatch(broker ->
+                    isInForce(wanted.getKey(), wanted.getValue(), broker.get(wanted.getKey()))));
     return differing;
   }
 
@@ -365,10 +357,9 @@ public final class DynamicBrokerConfigs {
         () -> {
           Map<Integer, Map<String, SettingInForce>> inForce = admin.settings(changes.keySet(), ids);
           return plan.brokers().stream()
-              .filter(
-                  broker ->
-                      ids.contains(broker.id())
-                          && !isInForce(changes, inForce.getOrDefault(broker.id(), Map.of())))
+              .filter(broker ->
+                  ids.contains(broker.id())
+                      && !isInForce(changes, inForce.getOrDefault(broker.id(), Map.of())))
               .map(BrokerPlan::name)
               .toList();
         };
@@ -384,9 +375,8 @@ public final class DynamicBrokerConfigs {
 
   private static boolean isInForce(Map<String, String> wanted, Map<String, SettingInForce> there) {
     return wanted.entrySet().stream()
-        .allMatch(
-            setting ->
-                isInForce(setting.getKey(), setting.getValue(), there.get(setting.getKey())));
+        .allMatch(setting ->
+            isInForce(setting.getKey(), setting.getValue(), there.get(setting.getKey())));
   }
 
   /**
@@ -414,13 +404,11 @@ public final class DynamicBrokerConfigs {
   private static boolean startedWith(
       Map<String, String> wanted, Map<String, SettingInForce> inForce) {
     return wanted.entrySet().stream()
-        .allMatch(
-            setting ->
-                Optional.ofNullable(inForce.get(setting.getKey()))
-                    .flatMap(SettingInForce::inFile)
-                    .filter(
-                        inFile ->
-                            SettingValues.areSame(setting.getKey(), setting.getValue(), inFile))
-                    .isPresent());
+        .allMatch(setting ->
+            Optional.ofNullable(inForce.get(setting.getKey()))
+                .flatMap(SettingInForce::inFile)
+                .filter(
+                    inFile -> SettingValues.areSame(setting.getKey(), setting.getValue(), inFile))
+                .isPresent());
   }
 }

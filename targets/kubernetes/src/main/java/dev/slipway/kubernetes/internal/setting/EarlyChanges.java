@@ -49,21 +49,19 @@ public record EarlyChanges(
     String policy = "log." + TopicProtection.POLICY;
     if (!configs.others(Map.of(policy, files.getOrDefault(policy, "delete"))).isEmpty()
         || topics.deltas().stream()
-            .anyMatch(
-                delta ->
-                    delta.path().equals(TopicProtection.POLICY)
-                        && !delta.before().equals(delta.after()))) {
+            .anyMatch(delta ->
+                delta.path().equals(TopicProtection.POLICY)
+                    && !delta.before().equals(delta.after()))) {
       // One specification's retention with the other's policy could delete what both keep.
       others.keySet().removeIf(CLEANUP.asMatchPredicate());
       topics = topics.only(delta -> !CLEANUP.matcher(delta.path()).matches());
     }
     applySettings(configs, files, others);
     applyTopics(
-        topics.only(
-            delta ->
-                delta.after().isPresent()
-                    && !delta.path().equals(Subject.Topic.REPLICAS)
-                    && !mayRaiseMinimum(delta)));
+        topics.only(delta ->
+            delta.after().isPresent()
+                && !delta.path().equals(Subject.Topic.REPLICAS)
+                && !mayRaiseMinimum(delta)));
     annotations.write(StateField.REQUESTED, annotations.admission().unappliedChanges());
   }
 
@@ -73,14 +71,13 @@ public record EarlyChanges(
       Map<String, Optional<String>> others) {
     others
         .entrySet()
-        .removeIf(
-            setting ->
-                mayRaiseMinimum(
-                    Delta.of(
-                        new Subject.Settings(),
-                        setting.getKey(),
-                        setting.getValue().orElse(null),
-                        files.get(setting.getKey()))));
+        .removeIf(setting ->
+            mayRaiseMinimum(
+                Delta.of(
+                    new Subject.Settings(),
+                    setting.getKey(),
+                    setting.getValue().orElse(null),
+                    files.get(setting.getKey()))));
     annotations.add(StateField.REMOVED_SETTINGS, others.keySet());
     for (String name : others.keySet()) {
       attempt(

@@ -131,13 +131,12 @@ public final class KeptSettings {
           state != null
                   && settings
                       .entrySet()
-                      .removeIf(
-                          setting ->
-                              keeps(
-                                  topic.name(),
-                                  state,
-                                  setting.getKey(),
-                                  Optional.of(setting.getValue())))
+                      .removeIf(setting ->
+                          keeps(
+                              topic.name(),
+                              state,
+                              setting.getKey(),
+                              Optional.of(setting.getValue())))
               ? new TopicPlan(
                   topic.name(),
                   topic.partitions(),
@@ -176,9 +175,8 @@ public final class KeptSettings {
 
   private boolean keepsDefault(String name, Optional<String> value) {
     return Retentions.settingOf(new Subject.Settings(), name)
-        .filter(
-            setting ->
-                admission.handChanges().keeps(running().ofDefault(setting, value), value.isEmpty()))
+        .filter(setting ->
+            admission.handChanges().keeps(running().ofDefault(setting, value), value.isEmpty()))
         .isPresent();
   }
 
@@ -207,12 +205,11 @@ public final class KeptSettings {
    */
   public Set<String> protecting(Map<String, String> files) {
     return Retentions.OF_TOPICS.stream()
-        .filter(
-            name ->
-                running().isHidden(name)
-                    || Retentions.deletesRecords(running().ofDefault(name, Optional.empty()))
-                    || Retentions.deletesRecords(
-                        running().ofDefault(name, Optional.of(Retentions.inherited(name, files)))))
+        .filter(name ->
+            running().isHidden(name)
+                || Retentions.deletesRecords(running().ofDefault(name, Optional.empty()))
+                || Retentions.deletesRecords(
+                    running().ofDefault(name, Optional.of(Retentions.inherited(name, files)))))
         .map(Retentions::ofBrokers)
         .collect(Collectors.toCollection(TreeSet::new));
   }

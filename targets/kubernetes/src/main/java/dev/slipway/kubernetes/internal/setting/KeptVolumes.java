@@ -34,17 +34,15 @@ public final class KeptVolumes {
     observed
         .all(PersistentVolumeClaim.class)
         .filter(claim -> !claim.isMarkedForDeletion())
-        .filter(
-            claim ->
-                brokers.stream()
-                    .anyMatch(node -> PodNames.isClaimOf(claim.getMetadata().getName(), node)))
+        .filter(claim ->
+            brokers.stream()
+                .anyMatch(node -> PodNames.isClaimOf(claim.getMetadata().getName(), node)))
         .findFirst()
-        .ifPresent(
-            claim ->
-                SpecifiedValues.of(plan)
-                    .toKept()
-                    .patch()
-                    .ifPresent(patch -> write(writer, claim, patch)));
+        .ifPresent(claim ->
+            SpecifiedValues.of(plan)
+                .toKept()
+                .patch()
+                .ifPresent(patch -> write(writer, claim, patch)));
   }
 
   /** Returns the values of the deleted cluster; empty if no claim has them. */
@@ -63,13 +61,12 @@ public final class KeptVolumes {
       RenderedPlan next,
       StateStore annotations) {
     read(observed)
-        .ifPresent(
-            deleted -> {
-              Set<String> leftOut = new TreeSet<>(deleted.ofBrokers().keySet());
-              leftOut.addAll(SpecifiedValues.of(next.plan()).ofBrokers().keySet());
-              leftOut.removeAll(new PlannedSettings(next).all().keySet());
-              annotations.add(StateField.REMOVED_SETTINGS, leftOut);
-            });
+        .ifPresent(deleted -> {
+          Set<String> leftOut = new TreeSet<>(deleted.ofBrokers().keySet());
+          leftOut.addAll(SpecifiedValues.of(next.plan()).ofBrokers().keySet());
+          leftOut.removeAll(new PlannedSettings(next).all().keySet());
+          annotations.add(StateField.REMOVED_SETTINGS, leftOut);
+        });
     annotated(observed).forEach(claim -> write(writer, claim, KeptValues.removal()));
   }
 

@@ -89,27 +89,23 @@ public final class PlannedSettings {
     Map<String, List<Delta>> outdated = new TreeMap<>();
     admin
         .settings(compared(), ids)
-        .forEach(
-            (id, reported) -> {
-              String broker = plan.broker(id).name();
-              new TreeMap<>(reported)
-                  .forEach(
-                      (name, used) -> {
-                        String wanted = files.getOrDefault(broker, Map.of()).get(name);
-                        if (wanted == null
-                            ? used.inFile().isPresent()
-                            : differs(name, wanted, used)) {
-                          outdated
-                              .computeIfAbsent(broker, first -> new ArrayList<>())
-                              .add(
-                                  Delta.of(
-                                      new Subject.Settings(),
-                                      name,
-                                      used.inFile().orElse(used.value()),
-                                      wanted));
-                        }
-                      });
-            });
+        .forEach((id, reported) -> {
+          String broker = plan.broker(id).name();
+          new TreeMap<>(reported)
+              .forEach((name, used) -> {
+                String wanted = files.getOrDefault(broker, Map.of()).get(name);
+                if (wanted == null ? used.inFile().isPresent() : differs(name, wanted, used)) {
+                  outdated
+                      .computeIfAbsent(broker, first -> new ArrayList<>())
+                      .add(
+                          Delta.of(
+                              new Subject.Settings(),
+                              name,
+                              used.inFile().orElse(used.value()),
+                              wanted));
+                }
+              });
+        });
     return outdated;
   }
 
@@ -126,10 +122,9 @@ public final class PlannedSettings {
     String start =
         Stream.concat(
                 set.getSpec().getTemplate().getSpec().getContainers().stream()
-                    .flatMap(
-                        container ->
-                            Stream.concat(
-                                container.getCommand().stream(), container.getArgs().stream())),
+                    .flatMap(container ->
+                        Stream.concat(
+                            container.getCommand().stream(), container.getArgs().stream())),
                 rendered
                     .filesOfNodes()
                     .map(files -> SecretData.files(files).getOrDefault(StartScript.FILE, "")))

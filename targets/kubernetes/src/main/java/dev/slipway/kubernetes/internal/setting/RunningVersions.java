@@ -25,11 +25,8 @@ public final class RunningVersions {
       ClusterPlan plan, ClusterAdmin admin, boolean changesImage) {
     return BrokerProtocol.of(plan.spec().kafka())
         .filter(specified -> plan.quorum() instanceof QuorumPlan.Kraft)
-        .flatMap(
-            specified ->
-                admin
-                    .versions()
-                    .filter(now -> VersionRules.finalizes(specified, now, changesImage)))
+        .flatMap(specified ->
+            admin.versions().filter(now -> VersionRules.finalizes(specified, now, changesImage)))
         .map(ClusterAdmin.Versions::finalized);
   }
 
@@ -56,14 +53,12 @@ public final class RunningVersions {
     Map<Integer, BrokerProtocol> protocols = new TreeMap<>();
     admin
         .settings(Set.of(BrokerProtocol.SETTING), admin.replicas().racks().keySet())
-        .forEach(
-            (id, settings) ->
-                settings
-                    .values()
-                    .forEach(
-                        setting ->
-                            BrokerProtocol.of(setting.value())
-                                .ifPresent(protocol -> protocols.put(id, protocol))));
+        .forEach((id, settings) ->
+            settings
+                .values()
+                .forEach(setting ->
+                    BrokerProtocol.of(setting.value())
+                        .ifPresent(protocol -> protocols.put(id, protocol))));
     return protocols;
   }
 }

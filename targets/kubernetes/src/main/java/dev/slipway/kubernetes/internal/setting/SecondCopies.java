@@ -32,10 +32,9 @@ public final class SecondCopies {
       return Optional.empty();
     }
     return partition.brokers().stream()
-        .map(
-            broker ->
-                new PartitionReplicas(
-                    partition.topic(), partition.partition(), List.of(broker), partition.bytes()))
+        .map(broker ->
+            new PartitionReplicas(
+                partition.topic(), partition.partition(), List.of(broker), partition.bytes()))
         .filter(alone -> noted.contains(of(alone)))
         .findFirst();
   }
@@ -54,16 +53,15 @@ public final class SecondCopies {
                 PartitionReplicas::topic,
                 Collectors.summarizingInt(
                     partition -> alone(partition, noted).orElse(partition).brokers().size())))
-        .forEach(
-            (topic, counts) ->
-                states.computeIfPresent(
-                    topic,
-                    (same, state) ->
-                        new TopicState(
-                            state.partitions(),
-                            counts.getMin(),
-                            counts.getMax(),
-                            state.settings(),
-                            state.own())));
+        .forEach((topic, counts) ->
+            states.computeIfPresent(
+                topic,
+                (same, state) ->
+                    new TopicState(
+                        state.partitions(),
+                        counts.getMin(),
+                        counts.getMax(),
+                        state.settings(),
+                        state.own())));
   }
 }

@@ -80,10 +80,9 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
   /** Lists the settings that running brokers receive, and then those that are deleted. */
   public List<ChangeItem> all() {
     Map<String, String> changes = new TreeMap<>(after);
-    before.forEach(
-        (name, value) ->
-            changes.computeIfPresent(
-                name, (key, next) -> SettingValues.areSame(name, value, next) ? null : next));
+    before.forEach((name, value) ->
+        changes.computeIfPresent(
+            name, (key, next) -> SettingValues.areSame(name, value, next) ? null : next));
     List<ChangeItem> all = new ArrayList<>();
     if (!before.isEmpty()) {
       changes.keySet().forEach(name -> all.add(change(name)));

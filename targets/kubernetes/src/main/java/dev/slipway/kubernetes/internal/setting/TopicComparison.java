@@ -104,12 +104,11 @@ public record TopicComparison(
     for (TopicState state : states.values()) {
       state
           .settings()
-          .forEach(
-              (name, value) -> {
-                if (name.startsWith(TopicDefaults.DYNAMIC)) {
-                  dynamic.put(name.substring(TopicDefaults.DYNAMIC.length()), value);
-                }
-              });
+          .forEach((name, value) -> {
+            if (name.startsWith(TopicDefaults.DYNAMIC)) {
+              dynamic.put(name.substring(TopicDefaults.DYNAMIC.length()), value);
+            }
+          });
     }
     return dynamic;
   }

@@ -84,9 +84,8 @@ public final class TopicProtection {
     Map<String, Set<String>> read =
         plan.topics().stream().collect(Collectors.toMap(TopicPlan::name, TopicProtection::names));
     TopicSettings.byTopic(toDelete)
-        .forEach(
-            (topic, leftOut) ->
-                Optional.ofNullable(read.get(topic)).ifPresent(names -> names.addAll(leftOut)));
+        .forEach((topic, leftOut) ->
+            Optional.ofNullable(read.get(topic)).ifPresent(names -> names.addAll(leftOut)));
     return read;
   }
 
@@ -107,9 +106,8 @@ public final class TopicProtection {
   /** Returns the changed settings. */
   static Set<TopicSetting> keys(Map<String, Map<String, Optional<String>>> changes) {
     Set<TopicSetting> keys = new HashSet<>();
-    changes.forEach(
-        (topic, values) ->
-            values.keySet().forEach(name -> keys.add(new TopicSetting(topic, name))));
+    changes.forEach((topic, values) ->
+        values.keySet().forEach(name -> keys.add(new TopicSetting(topic, name))));
     return keys;
   }
 
@@ -126,19 +124,18 @@ public final class TopicProtection {
     Map<String, Optional<String>> values = new TreeMap<>();
     Map<String, String> relevant = new TreeMap<>(state.settings());
     relevant.keySet().retainAll(names(topic));
-    relevant.forEach(
-        (name, present) -> {
-          String planned = topic.settings().getOrDefault(name, present);
-          if (RETENTIONS.contains(name) && isHigher(planned, present)) {
-            values.put(name, Optional.of(planned));
-          } else if (!state.own().contains(name)
-              && (getsPolicy || topic.settings().containsKey(name))
-              && (changes(name)
-                  || !SettingValues.areSame(
-                      name, defaults.inherited(name, after).orElse(present), present))) {
-            values.put(name, Optional.of(present));
-          }
-        });
+    relevant.forEach((name, present) -> {
+      String planned = topic.settings().getOrDefault(name, present);
+      if (RETENTIONS.contains(name) && isHigher(planned, present)) {
+        values.put(name, Optional.of(planned));
+      } else if (!state.own().contains(name)
+          && (getsPolicy || topic.settings().containsKey(name))
+          && (changes(name)
+              || !SettingValues.areSame(
+                  name, defaults.inherited(name, after).orElse(present), present))) {
+        values.put(name, Optional.of(present));
+      }
+    });
     return values;
   }
 
@@ -153,12 +150,11 @@ public final class TopicProtection {
     deployed
         .kafka()
         .topics()
-        .forEach(
-            topic ->
-                topic
-                    .settings()
-                    .keySet()
-                    .forEach(name -> own.add(new TopicSetting(topic.name(), name))));
+        .forEach(topic ->
+            topic
+                .settings()
+                .keySet()
+                .forEach(name -> own.add(new TopicSetting(topic.name(), name))));
     requireSafeStart(own);
   }
 
@@ -172,21 +168,20 @@ public final class TopicProtection {
     for (TopicPlan topic : plan.topics()) {
       topic
           .settings()
-          .forEach(
-              (name, planned) -> {
-                String next = defaults.inherited(name, after).orElse(planned);
-                boolean deletesMore =
-                    RETENTIONS.contains(name)
-                        ? isHigher(planned, next) && (falls(name) || changes(POLICY))
-                        : name.equals(POLICY)
-                            && (changes(name) || RETENTIONS.stream().anyMatch(this::falls))
-                            && !SettingValues.areSame(name, planned, next);
-                if (deletesMore && !own.contains(new TopicSetting(topic.name(), name))) {
-                  unprotected.add(
-                      "topic %s would inherit %s=%s instead of %s, and could lose records"
-                          .formatted(topic.name(), name, next, planned));
-                }
-              });
+          .forEach((name, planned) -> {
+            String next = defaults.inherited(name, after).orElse(planned);
+            boolean deletesMore =
+                RETENTIONS.contains(name)
+                    ? isHigher(planned, next) && (falls(name) || changes(POLICY))
+                    : name.equals(POLICY)
+                        && (changes(name) || RETENTIONS.stream().anyMatch(this::falls))
+                        && !SettingValues.areSame(name, planned, next);
+            if (deletesMore && !own.contains(new TopicSetting(topic.name(), name))) {
+              unprotected.add(
+                  "topic %s would inherit %s=%s instead of %s, and could lose records"
+                      .formatted(topic.name(), name, next, planned));
+            }
+          });
     }
     Findings.requireNone(
         FailureCode.DATA_AT_RISK,

@@ -39,9 +39,8 @@ public final class TopicSettings {
     Set<TopicSetting> leftOut =
         deployed.kafka().topics().stream()
             .filter(had -> planned.contains(had.name()))
-            .flatMap(
-                had ->
-                    had.settings().keySet().stream().map(key -> new TopicSetting(had.name(), key)))
+            .flatMap(had ->
+                had.settings().keySet().stream().map(key -> new TopicSetting(had.name(), key)))
             .collect(Collectors.toCollection(HashSet::new));
     leftOut.removeAll(configured(plan));
     return leftOut;

@@ -45,16 +45,15 @@ final class VersionRules {
   static void requireSpecifiedProtocol(
       ClusterPlan plan, int next, Map<Integer, BrokerProtocol> protocols) {
     Optional<BrokerProtocol> specified = BrokerProtocol.of(plan.spec().kafka());
-    protocols.forEach(
-        (id, protocol) -> {
-          if (protocol.compareTo(protocols.getOrDefault(next, protocol)) > 0
-              && protocol.compareTo(specified.orElse(protocol)) > 0) {
-            throw new ApplyException(
-                FailureCode.UNSUPPORTED_CHANGE,
-                "Cluster '%s': broker %d uses the protocol %s with the new image, but version %s is specified. The rolling restart has stopped.\n  fix: set version(...) to the version in the image, or deploy the former image"
-                    .formatted(plan.name(), id, protocol, specified.orElseThrow()));
-          }
-        });
+    protocols.forEach((id, protocol) -> {
+      if (protocol.compareTo(protocols.getOrDefault(next, protocol)) > 0
+          && protocol.compareTo(specified.orElse(protocol)) > 0) {
+        throw new ApplyException(
+            FailureCode.UNSUPPORTED_CHANGE,
+            "Cluster '%s': broker %d uses the protocol %s with the new image, but version %s is specified. The rolling restart has stopped.\n  fix: set version(...) to the version in the image, or deploy the former image"
+                .formatted(plan.name(), id, protocol, specified.orElseThrow()));
+      }
+    });
   }
 
   /**
@@ -65,12 +64,11 @@ final class VersionRules {
   static boolean resetsRetention(
       KafkaSpec kafka, Map<String, SettingInForce> broker, Map<String, Optional<String>> changes) {
     Map<String, String> after = new HashMap<>();
-    broker.forEach(
-        (name, setting) ->
-            (name.equals(RetentionUnits.MILLIS) && !changes.containsKey(name)
-                    ? Optional.of(setting.value())
-                    : setting.inFile())
-                .ifPresent(value -> after.put(name, value)));
+    broker.forEach((name, setting) ->
+        (name.equals(RetentionUnits.MILLIS) && !changes.containsKey(name)
+                ? Optional.of(setting.value())
+                : setting.inFile())
+            .ifPresent(value -> after.put(name, value)));
     changes.forEach((name, value) -> value.ifPresent(set -> after.put(name, set)));
     return RetentionUnits.isAtRisk(kafka, after);
   }

@@ -140,16 +140,14 @@ public record Entities(Set<String> topics, Set<String> users, Set<String> keys) 
   public ClusterSpec extract(ClusterSpec spec) {
     return ClusterSpec.builder()
         .quorum(spec.quorum())
-        .kafka(
-            kafka ->
-                spec.kafka().topics().stream()
-                    .filter(topic -> topics.contains(topic.name()))
-                    .forEach(kafka.brokers(1)::topic))
-        .security(
-            security ->
-                usersOf(spec).stream()
-                    .filter(user -> users.contains(user.name()))
-                    .forEach(security::user))
+        .kafka(kafka ->
+            spec.kafka().topics().stream()
+                .filter(topic -> topics.contains(topic.name()))
+                .forEach(kafka.brokers(1)::topic))
+        .security(security ->
+            usersOf(spec).stream()
+                .filter(user -> users.contains(user.name()))
+                .forEach(security::user))
         .build();
   }
 

@@ -119,14 +119,11 @@ public record PendingUpdate(
    */
   Set<String> words() {
     Set<String> words = entities.words();
-    listed.forEach(
-        (topic, paths) ->
-            words.add(
-                LISTED + topic + paths.stream().map("/"::concat).collect(Collectors.joining())));
+    listed.forEach((topic, paths) ->
+        words.add(LISTED + topic + paths.stream().map("/"::concat).collect(Collectors.joining())));
     calls.forEach(call -> words.add(CALL + String.join(",", call.words())));
-    values.forEach(
-        (one, digests) ->
-            words.add(VALUES + String.join("", one.words()) + "/" + Words.join(digests)));
+    values.forEach((one, digests) ->
+        words.add(VALUES + String.join("", one.words()) + "/" + Words.join(digests)));
     return words;
   }
 

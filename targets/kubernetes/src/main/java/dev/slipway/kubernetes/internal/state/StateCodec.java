@@ -88,9 +88,8 @@ public final class StateCodec {
       Map<String, String> annotations = wanted.getMetadata().getAnnotations();
       annotations.put(field.annotation(), text(words));
       StateFeature.usedBy(field, words)
-          .forEach(
-              (feature, isUsed) ->
-                  annotations.compute(feature, (same, former) -> isUsed ? marker(words) : null));
+          .forEach((feature, isUsed) ->
+              annotations.compute(feature, (same, former) -> isUsed ? marker(words) : null));
     }
   }
 
@@ -102,12 +101,11 @@ public final class StateCodec {
         || state.object().getMetadata().getManagedFields().stream()
             .filter(
                 fields -> fieldManager.equals(fields.getManager()) && fields.getFieldsV1() != null)
-            .anyMatch(
-                fields ->
-                    fields.getFieldsV1().getAdditionalProperties().get("f:metadata")
-                            instanceof Map<?, ?> metadata
-                        && metadata.get("f:annotations") instanceof Map<?, ?> annotations
-                        && annotations.containsKey("f:" + field.annotation()));
+            .anyMatch(fields ->
+                fields.getFieldsV1().getAdditionalProperties().get("f:metadata")
+                        instanceof Map<?, ?> metadata
+                    && metadata.get("f:annotations") instanceof Map<?, ?> annotations
+                    && annotations.containsKey("f:" + field.annotation()));
   }
 
   /** Returns a copy of a ConfigMap that names this version of Slipway as its writer. */

@@ -36,13 +36,12 @@ public record StoredApproval(
   static Optional<StoredApproval> of(Set<String> words) {
     return Words.after(GOAL, words).stream()
         .findFirst()
-        .map(
-            goal ->
-                new StoredApproval(
-                    Words.after(DIGEST, words),
-                    goal,
-                    Words.after(STATE, words),
-                    Words.after(RISK, words)));
+        .map(goal ->
+            new StoredApproval(
+                Words.after(DIGEST, words),
+                goal,
+                Words.after(STATE, words),
+                Words.after(RISK, words)));
   }
 
   Stream<String> words() {

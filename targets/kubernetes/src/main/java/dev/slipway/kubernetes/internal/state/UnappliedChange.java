@@ -22,10 +22,8 @@ public sealed interface UnappliedChange {
       try {
         return parts.matches()
             ? TopicSetting.of(parts.group(1))
-                .map(
-                    setting ->
-                        new Value(
-                            setting, Words.decode(parts.group(2)), Words.decode(parts.group(3))))
+                .map(setting ->
+                    new Value(setting, Words.decode(parts.group(2)), Words.decode(parts.group(3))))
             : Optional.empty();
       } catch (IllegalArgumentException damaged) {
         return Optional.empty();
@@ -54,11 +52,10 @@ public sealed interface UnappliedChange {
   /** Returns the words with which any target stores some changes, in order. */
   static Set<String> words(Set<UnappliedChange> changes) {
     return changes.stream()
-        .map(
-            change ->
-                change instanceof Denial denial
-                    ? Denial.PREFIX + denial.digest()
-                    : ((Value) change).word())
+        .map(change ->
+            change instanceof Denial denial
+                ? Denial.PREFIX + denial.digest()
+                : ((Value) change).word())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

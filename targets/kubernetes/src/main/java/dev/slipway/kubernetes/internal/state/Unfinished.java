@@ -74,9 +74,8 @@ public record Unfinished(
   static Optional<Unfinished> of(Set<String> words) {
     String id =
         words.stream()
-            .filter(
-                word ->
-                    !word.contains(":") && !word.equals(FINALIZE) && !RolloutScope.isKeyword(word))
+            .filter(word ->
+                !word.contains(":") && !word.equals(FINALIZE) && !RolloutScope.isKeyword(word))
             .min(Comparator.naturalOrder())
             .orElse("unknown");
     return Optional.of(

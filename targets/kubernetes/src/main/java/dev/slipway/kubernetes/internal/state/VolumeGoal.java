@@ -29,13 +29,12 @@ public record VolumeGoal(
   static Optional<VolumeGoal> of(String word) {
     return Optional.of(word.split("/", -1))
         .filter(parts -> parts.length == 3 && parts[2].matches("\\d{1,18}"))
-        .map(
-            parts ->
-                new VolumeGoal(
-                    parts[0],
-                    Optional.of(parts[1].replace(NOT, "")).filter(name -> !name.equals(ANY)),
-                    parts[1].startsWith(NOT),
-                    Long.parseLong(parts[2])));
+        .map(parts ->
+            new VolumeGoal(
+                parts[0],
+                Optional.of(parts[1].replace(NOT, "")).filter(name -> !name.equals(ANY)),
+                parts[1].startsWith(NOT),
+                Long.parseLong(parts[2])));
   }
 
   /** Returns a word such as {@code orders-broker/gp3/1073741824}. */

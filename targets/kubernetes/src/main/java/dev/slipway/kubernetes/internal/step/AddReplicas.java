@@ -113,19 +113,17 @@ final class AddReplicas implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     StateStore notes = rollout.annotations();
-    rollout.withAllBrokers(
-        admin -> {
-          AddedReplicas replicas =
-              new AddedReplicas(
-                  rollout.plan(), admin, rollout.throttle(), rollout.context().tracker());
-          if (!replicas.areComplete()) {
-            // Moves can take hours, and the brokers may have started with new defaults.
-            rollout.difference().topicProtection().requests().apply(admin, notes);
-            replicas.add();
-            replicas.removeOutdatedMinimums();
-          }
-          notes.write(StateField.FROM_ONE_BROKER, false);
-          admin.prepareProbes(rollout.plan().brokerIds(), PROBES);
-        });
+    rollout.withAllBrokers(admin -> {
+      AddedReplicas replicas =
+          new AddedReplicas(rollout.plan(), admin, rollout.throttle(), rollout.context().tracker());
+      if (!replicas.areComplete()) {
+        // Moves can take hours, and the brokers may have started with new defaults.
+        rollout.difference().topicProtection().requests().apply(admin, notes);
+        replicas.add();
+        replicas.removeOutdatedMinimums();
+      }
+      notes.write(StateField.FROM_ONE_BROKER, false);
+      admin.prepareProbes(rollout.plan().brokerIds(), PROBES);
+    });
   }
 }

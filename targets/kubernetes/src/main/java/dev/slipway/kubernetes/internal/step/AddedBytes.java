@@ -58,9 +58,8 @@ record AddedBytes(Transfer transfer) {
     running.topics().forEach(topic -> before.put(topic.name(), topic.replicas()));
     Map<String, Set<String>> raised = new HashMap<>();
     goal.topics().stream()
-        .filter(
-            topic ->
-                topic.replicasAsked() && topic.replicas() > before.getOrDefault(topic.name(), 1))
+        .filter(topic ->
+            topic.replicasAsked() && topic.replicas() > before.getOrDefault(topic.name(), 1))
         .forEach(topic -> raised.put(topic.name(), Set.of()));
     return !raised.isEmpty()
         && cluster

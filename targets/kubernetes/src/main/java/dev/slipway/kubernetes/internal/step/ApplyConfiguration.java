@@ -104,10 +104,9 @@ final class ApplyConfiguration implements DeploymentStep {
     boolean changesKafka =
         deployed
             .map(ClusterSpec::kafka)
-            .filter(
-                before ->
-                    !before.version().equals(plan.spec().kafka().version())
-                        || !before.image().equals(plan.spec().kafka().image()))
+            .filter(before ->
+                !before.version().equals(plan.spec().kafka().version())
+                    || !before.image().equals(plan.spec().kafka().image()))
             .isPresent();
     if (plan.quorum() instanceof QuorumPlan.Kraft
         && (changesKafka || context.target().options().transition().holdsBeforeFinalizing())) {

@@ -47,13 +47,12 @@ final class ApplyNetworkPolicies implements DeploymentStep {
         .apply(
             difference.of(Kind.NETWORK_POLICIES).stream()
                 .map(NetworkPolicy.class::cast)
-                .flatMap(
-                    wanted ->
-                        temporaryPolicy(
-                            wanted,
-                            rollout.context().client().resource(wanted).get(),
-                            difference.observed())
-                            .stream())
+                .flatMap(wanted ->
+                    temporaryPolicy(
+                        wanted,
+                        rollout.context().client().resource(wanted).get(),
+                        difference.observed())
+                        .stream())
                 .toList());
   }
 

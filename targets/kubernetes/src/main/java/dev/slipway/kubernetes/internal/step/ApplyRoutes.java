@@ -50,10 +50,9 @@ final class ApplyRoutes implements DeploymentStep {
     if (!late.isEmpty()) {
       context
           .requests()
-          .run(
-              () ->
-                  new LoadBalancerAwaiter(context.client(), context.tracker())
-                      .awaitBeforeRestart(rollout.plan(), late));
+          .run(() ->
+              new LoadBalancerAwaiter(context.client(), context.tracker())
+                  .awaitBeforeRestart(rollout.plan(), late));
       // This plans again, with the addresses.
       new ApplyServices().run(rollout);
     }
@@ -85,11 +84,10 @@ final class ApplyRoutes implements DeploymentStep {
     AtomicBoolean haveAddresses = new AtomicBoolean();
     context
         .requests()
-        .run(
-            () ->
-                haveAddresses.set(
-                    loadBalancers.awaitBeforeStart(
-                        rollout.plan(), services, EarlyUpdate.shortWait(rollout))));
+        .run(() ->
+            haveAddresses.set(
+                loadBalancers.awaitBeforeStart(
+                    rollout.plan(), services, EarlyUpdate.shortWait(rollout))));
     if (haveAddresses.get()) {
       new ApplyServices().run(rollout);
     } else {

@@ -32,11 +32,10 @@ final class AwaitExposures implements DeploymentStep {
   private static void await(DeployContext context, Difference difference) {
     context
         .requests()
-        .run(
-            () -> {
-              routes(context, difference).await(context.tracker());
-              loadBalancers(context).awaitNamed(difference.rendered().plan());
-            });
+        .run(() -> {
+          routes(context, difference).await(context.tracker());
+          loadBalancers(context).awaitNamed(difference.rendered().plan());
+        });
   }
 
   private static Routes routes(DeployContext context, Difference difference) {

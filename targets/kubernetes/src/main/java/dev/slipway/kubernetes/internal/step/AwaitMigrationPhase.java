@@ -32,25 +32,24 @@ final class AwaitMigrationPhase implements DeploymentStep {
     ClusterPlan plan = rollout.plan();
     ProgressTracker tracker = rollout.context().tracker();
     MigrationSpec.phaseOf(plan.spec())
-        .ifPresent(
-            phase -> {
-              if (plan.usesKraft(NodeRole.BROKER)) {
-                // A controller that has lost its volume joins the quorum again.
-                ControllerRemoval.of(rollout.difference())
-                    .updateMembers(rollout.access(), rollout.context().requests(), tracker);
-              }
-              MetadataInventory metadata =
-                  rollout
-                      .access()
-                      .nodes()
-                      .stores(
-                          plan,
-                          tracker.left(),
-                          rollout.context().target().options().transition().discardsDifferences())
-                      .awaitPhase();
+        .ifPresent(phase -> {
+          if (plan.usesKraft(NodeRole.BROKER)) {
+            // A controller that has lost its volume joins the quorum again.
+            ControllerRemoval.of(rollout.difference())
+                .updateMembers(rollout.access(), rollout.context().requests(), tracker);
+          }
+          MetadataInventory metadata =
+              rollout
+                  .access()
+                  .nodes()
+                  .stores(
+                      plan,
+                      tracker.left(),
+                      rollout.context().target().options().transition().discardsDifferences())
+                  .awaitPhase();
 
-              tracker.report(
-                  "migration", "KRaft migration phase " + phase + " is complete: " + metadata);
-            });
+          tracker.report(
+              "migration", "KRaft migration phase " + phase + " is complete: " + metadata);
+        });
   }
 }

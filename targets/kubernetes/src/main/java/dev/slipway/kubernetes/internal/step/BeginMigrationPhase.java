@@ -49,10 +49,9 @@ final class BeginMigrationPhase implements DeploymentStep {
     ClusterPlan plan = difference.rendered().plan();
     return Stream.of("get", "patch", "delete")
         .filter(verb -> plan.spec().migration().isPresent())
-        .map(
-            verb ->
-                new Permission(
-                    verb, "", "persistentvolumeclaims", PodNames.namespace(plan, NodeRole.BROKER)))
+        .map(verb ->
+            new Permission(
+                verb, "", "persistentvolumeclaims", PodNames.namespace(plan, NodeRole.BROKER)))
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
@@ -91,18 +90,16 @@ final class BeginMigrationPhase implements DeploymentStep {
     ClusterSpec stored =
         new StateReader(context.target())
             .spec(new ClusterRef(plan.name(), plan.spec().namespaces().kafka()))
-            .filter(
-                now ->
-                    KraftMigration.mayFollow(now, plan.spec())
-                        || (context.planner().skipsBrokerRollback()
-                            && KraftMigration.skipsBrokerRollback(now, plan.spec())))
-            .orElseThrow(
-                () ->
-                    new ApplyException(
-                        FailureCode.CONCURRENT_CHANGE,
-                        "Cluster '"
-                            + plan.name()
-                            + "': another deployment has changed the phase of the migration to KRaft\n  fix: deploy again"));
+            .filter(now ->
+                KraftMigration.mayFollow(now, plan.spec())
+                    || (context.planner().skipsBrokerRollback()
+                        && KraftMigration.skipsBrokerRollback(now, plan.spec())))
+            .orElseThrow(() ->
+                new ApplyException(
+                    FailureCode.CONCURRENT_CHANGE,
+                    "Cluster '"
+                        + plan.name()
+                        + "': another deployment has changed the phase of the migration to KRaft\n  fix: deploy again"));
     QuorumRemoval removal = new QuorumRemoval(context, stored);
     if (phase.isPresent()) {
       StateStore annotations = context.target().state();
@@ -112,9 +109,8 @@ final class BeginMigrationPhase implements DeploymentStep {
           .applier()
           .apply(
               rollout.difference().of(Step.Kind.OBJECTS).stream()
-                  .filter(
-                      object ->
-                          object.getMetadata().getName().equals(OwnerObject.name(plan.name())))
+                  .filter(object ->
+                      object.getMetadata().getName().equals(OwnerObject.name(plan.name())))
                   .toList());
       context
           .tracker()
@@ -149,10 +145,9 @@ final class BeginMigrationPhase implements DeploymentStep {
         .difference()
         .observed()
         .all(PersistentVolumeClaim.class)
-        .filter(
-            claim ->
-                NodeLayout.of(rollout.plan().spec(), NodeRole.BROKER)
-                    .isIn(claim.getMetadata().getLabels()))
+        .filter(claim ->
+            NodeLayout.of(rollout.plan().spec(), NodeRole.BROKER)
+                .isIn(claim.getMetadata().getLabels()))
         .forEach(claim -> rollout.context().writer().merge(claim, patch));
   }
 }

@@ -144,50 +144,48 @@ final class BrokerDecommission {
    * partitions of new topics to them.
    */
   void drain() {
-    sendRequests(
-        admin -> {
-          ReplicaAdmin replicas = admin.replicas();
-          new TemporaryReplicas(replicas, throttle, tracker).remove();
-          AddedReplicas.lowerMinimum(there, next, admin, tracker);
-          List<Integer> leaving = scaling.leaving();
-          dead.addAll(leaving);
-          dead.removeAll(replicas.racks().keySet());
-          throttle
-              .annotations()
-              .write(
-                  StateField.LEAVING,
-                  Stream.concat(gone().stream(), leaving.stream()).collect(Collectors.toSet()));
-          List<PartitionReplicas> moves = moves(replicas.assignments(), replicas.racks(), leaving);
-          DrainMoves recorded = new DrainMoves(throttle.annotations());
-          do {
-            recorded.add(moves);
-            throttle.place(
-                replicas,
-                moves,
-                tracker,
-                left ->
-                    tracker.report(
-                        "drain",
-                        "draining "
-                            + NameList.of("broker", leaving)
-                            + ": "
-                            + Quantities.count(left, "partition")
-                            + " left"));
-            moves = moves(replicas.assignments(), replicas.racks(), leaving);
-          } while (!moves.isEmpty());
-          recorded.forget();
-          List<Integer> serving = new ArrayList<>(leaving);
-          serving.retainAll(replicas.racks().keySet());
-          // These brokers have no records any more.
-          target
-              .admission()
-              .undoing(Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings))
-              .admin(admin)
-              .forgetOwnSettings(serving, tracker.left())
-              .forEach(refusal -> tracker.report("drain", refusal));
-          tracker.report(
-              "drain", "all partitions have moved off " + NameList.of("broker", leaving));
-        });
+    sendRequests(admin -> {
+      ReplicaAdmin replicas = admin.replicas();
+      new TemporaryReplicas(replicas, throttle, tracker).remove();
+      AddedReplicas.lowerMinimum(there, next, admin, tracker);
+      List<Integer> leaving = scaling.leaving();
+      dead.addAll(leaving);
+      dead.removeAll(replicas.racks().keySet());
+      throttle
+          .annotations()
+          .write(
+              StateField.LEAVING,
+              Stream.concat(gone().stream(), leaving.stream()).collect(Collectors.toSet()));
+      List<PartitionReplicas> moves = moves(replicas.assignments(), replicas.racks(), leaving);
+      DrainMoves recorded = new DrainMoves(throttle.annotations());
+      do {
+        recorded.add(moves);
+        throttle.place(
+            replicas,
+            moves,
+            tracker,
+            left ->
+                tracker.report(
+                    "drain",
+                    "draining "
+                        + NameList.of("broker", leaving)
+                        + ": "
+                        + Quantities.count(left, "partition")
+                        + " left"));
+        moves = moves(replicas.assignments(), replicas.racks(), leaving);
+      } while (!moves.isEmpty());
+      recorded.forget();
+      List<Integer> serving = new ArrayList<>(leaving);
+      serving.retainAll(replicas.racks().keySet());
+      // These brokers have no records any more.
+      target
+          .admission()
+          .undoing(Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings))
+          .admin(admin)
+          .forgetOwnSettings(serving, tracker.left())
+          .forEach(refusal -> tracker.report("drain", refusal));
+      tracker.report("drain", "all partitions have moved off " + NameList.of("broker", leaving));
+    });
   }
 
   private List<PartitionReplicas> moves(
@@ -305,25 +303,24 @@ final class BrokerDecommission {
     if (!isNeeded()) {
       return;
     }
-    requests.run(
-        () -> {
-          try (KubernetesAccess access = new KubernetesAccess(target, there);
-              ClusterAdmin admin = access.admin()) {
-            work.accept(admin);
-          } catch (IllegalStateException | IllegalArgumentException e) {
-            throw new NotReadyException(
-                FailureCode.TIMED_OUT,
-                context()
-                    + NameList.of("broker", scaling.leaving())
-                    + " can't be removed yet: "
-                    + e.getMessage()
-                    + "\n  fix: deploy again to continue, or deploy "
-                    + scaling.currentReplicas()
-                    + " brokers to cancel the removal",
-                List.of(),
-                e);
-          }
-        });
+    requests.run(() -> {
+      try (KubernetesAccess access = new KubernetesAccess(target, there);
+          ClusterAdmin admin = access.admin()) {
+        work.accept(admin);
+      } catch (IllegalStateException | IllegalArgumentException e) {
+        throw new NotReadyException(
+            FailureCode.TIMED_OUT,
+            context()
+                + NameList.of("broker", scaling.leaving())
+                + " can't be removed yet: "
+                + e.getMessage()
+                + "\n  fix: deploy again to continue, or deploy "
+                + scaling.currentReplicas()
+                + " brokers to cancel the removal",
+            List.of(),
+            e);
+      }
+    });
   }
 
   private String context() {

@@ -63,10 +63,9 @@ record BrokerSettings(
     // The summary has the changes of the specification already.
     outdated.values().stream()
         .flatMap(List::stream)
-        .filter(
-            delta ->
-                Objects.equals(stored.get(delta.path()), next.get(delta.path()))
-                    && delta.after().equals(Optional.ofNullable(next.get(delta.path()))))
+        .filter(delta ->
+            Objects.equals(stored.get(delta.path()), next.get(delta.path()))
+                && delta.after().equals(Optional.ofNullable(next.get(delta.path()))))
         .forEach(delta -> untilRestart.put(delta.path(), delta.before().orElseThrow()));
     return new BrokerSettings(dynamic, outdated, untilRestart);
   }

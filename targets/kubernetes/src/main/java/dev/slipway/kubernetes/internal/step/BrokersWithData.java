@@ -26,9 +26,8 @@ final class BrokersWithData {
 
   static void write(KubernetesWriter writer, ClusterPlan plan, Collection<String> names) {
     ServedBrokers.brokers(plan)
-        .ifPresent(
-            nodes ->
-                new UnrenderedFile(writer, nodes, NodeAgent.BROKERS_WITH_DATA)
-                    .write(String.join("\n", new TreeSet<>(names))));
+        .ifPresent(nodes ->
+            new UnrenderedFile(writer, nodes, NodeAgent.BROKERS_WITH_DATA)
+                .write(String.join("\n", new TreeSet<>(names))));
   }
 }

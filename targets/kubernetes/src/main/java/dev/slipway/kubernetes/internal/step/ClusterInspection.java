@@ -213,12 +213,9 @@ public final class ClusterInspection implements AutoCloseable {
   /** Checks whether the running brokers have the listeners of this stage. */
   boolean keepsListeners() {
     return running()
-        .filter(
-            running ->
-                ListenerNeeds.of(running.spec())
-                        .needs()
-                        .equals(ListenerNeeds.of(plan().spec()).needs())
-                    && protocols(running).equals(protocols(plan())))
+        .filter(running ->
+            ListenerNeeds.of(running.spec()).needs().equals(ListenerNeeds.of(plan().spec()).needs())
+                && protocols(running).equals(protocols(plan())))
         .isPresent();
   }
 
@@ -320,14 +317,13 @@ public final class ClusterInspection implements AutoCloseable {
   /** Returns the facts that decide the risks of changed values. */
   public RiskContext riskContext() {
     return running()
-        .map(
-            before ->
-                RiskContext.of(before, goal())
-                    .withBrokerSettings(BrokerSettings.of(this).inForce())
-                    .withDynamicDefaults(
-                        UpdateTopics.compare(this)
-                            .map(TopicComparison::dynamicDefaults)
-                            .orElse(Map.of())))
+        .map(before ->
+            RiskContext.of(before, goal())
+                .withBrokerSettings(BrokerSettings.of(this).inForce())
+                .withDynamicDefaults(
+                    UpdateTopics.compare(this)
+                        .map(TopicComparison::dynamicDefaults)
+                        .orElse(Map.of())))
         .orElse(RiskContext.UNKNOWN);
   }
 

@@ -55,21 +55,20 @@ final class ConfigureBrokers implements DeploymentStep {
     Set<String> restarted = new HashSet<>();
     List<String> outdated = new ArrayList<>();
     do {
-      rollout.withAllBrokers(
-          admin -> {
-            outdated.clear();
-            // The brokers may not have served earlier, or may use other defaults than their files.
-            rollout.setTopics(
-                Optional.of(
-                    rollout
-                        .difference()
-                        .topicProtection()
-                        .requests()
-                        .apply(admin, rollout.annotations())));
-            if (!rollout.restartsBrokersLater()) {
-              outdated.addAll(update(rollout, admin, restarted));
-            }
-          });
+      rollout.withAllBrokers(admin -> {
+        outdated.clear();
+        // The brokers may not have served earlier, or may use other defaults than their files.
+        rollout.setTopics(
+            Optional.of(
+                rollout
+                    .difference()
+                    .topicProtection()
+                    .requests()
+                    .apply(admin, rollout.annotations())));
+        if (!rollout.restartsBrokersLater()) {
+          outdated.addAll(update(rollout, admin, restarted));
+        }
+      });
       if (!outdated.isEmpty()) {
         rollout
             .plan()
@@ -96,15 +95,14 @@ final class ConfigureBrokers implements DeploymentStep {
             running.update(new KeptSettings(admin, notes.admission()).ofBrokers(settings.live())));
     settings
         .outdated(admin, broker -> true)
-        .forEach(
-            (broker, deltas) -> {
-              outdated.add(broker);
-              tracker.warn(
-                  "settings",
-                  broker
-                      + " runs with settings that differ from its configuration file: "
-                      + ShortList.of(deltas.stream().map(Delta::path).toList(), MAX_NAMES));
-            });
+        .forEach((broker, deltas) -> {
+          outdated.add(broker);
+          tracker.warn(
+              "settings",
+              broker
+                  + " runs with settings that differ from its configuration file: "
+                  + ShortList.of(deltas.stream().map(Delta::path).toList(), MAX_NAMES));
+        });
     outdated.removeAll(restarted);
     if (outdated.isEmpty()) {
       running.deleteLeftOut(settings.dynamicNames(), notes);

@@ -64,21 +64,20 @@ public record ControllerRemoval(ClusterPlan plan, List<String> pods) {
    * members.
    */
   void updateMembers(KubernetesAccess access, RequestExecutor requests, ProgressTracker tracker) {
-    requests.run(
-        () -> {
-          try (ClusterAdmin admin = access.admin()) {
-            UpdateVoters.ensureMembers(admin, plan, tracker);
-          } catch (IllegalStateException e) {
-            throw new NotReadyException(
-                FailureCode.TIMED_OUT,
-                "Cluster '"
-                    + plan.name()
-                    + "': controllers can't join or leave the KRaft quorum yet: "
-                    + e.getMessage()
-                    + "\n  fix: deploy again to continue",
-                List.of(),
-                e);
-          }
-        });
+    requests.run(() -> {
+      try (ClusterAdmin admin = access.admin()) {
+        UpdateVoters.ensureMembers(admin, plan, tracker);
+      } catch (IllegalStateException e) {
+        throw new NotReadyException(
+            FailureCode.TIMED_OUT,
+            "Cluster '"
+                + plan.name()
+                + "': controllers can't join or leave the KRaft quorum yet: "
+                + e.getMessage()
+                + "\n  fix: deploy again to continue",
+            List.of(),
+            e);
+      }
+    });
   }
 }

@@ -87,29 +87,28 @@ public record DeployContext(
    *     limit
    */
   void withBrokers(ClusterPlan running, String failure, Consumer<ClusterAdmin> work) {
-    requests.run(
-        () -> {
-          try (KubernetesAccess access = new KubernetesAccess(target, running);
-              ClusterAdmin admin = access.admin()) {
-            tracker.whenBrokersRespond(
-                "await",
-                () -> {
-                  work.accept(admin);
-                  return true;
-                });
-          } catch (IllegalStateException e) {
-            throw new NotReadyException(
-                FailureCode.TIMED_OUT,
-                "Cluster '"
-                    + running.name()
-                    + "': "
-                    + failure
-                    + ": "
-                    + e.getMessage()
-                    + "\n  fix: remove this cause, and deploy again",
-                List.of(),
-                e);
-          }
-        });
+    requests.run(() -> {
+      try (KubernetesAccess access = new KubernetesAccess(target, running);
+          ClusterAdmin admin = access.admin()) {
+        tracker.whenBrokersRespond(
+            "await",
+            () -> {
+              work.accept(admin);
+              return true;
+            });
+      } catch (IllegalStateException e) {
+        throw new NotReadyException(
+            FailureCode.TIMED_OUT,
+            "Cluster '"
+                + running.name()
+                + "': "
+                + failure
+                + ": "
+                + e.getMessage()
+                + "\n  fix: remove this cause, and deploy again",
+            List.of(),
+            e);
+      }
+    });
   }
 }

@@ -109,15 +109,14 @@ public final class DeploymentSteps {
             && inspect(cluster).steps().isEmpty();
     cluster.notCompared().stream()
         .filter(NotCompared::isFailure)
-        .forEach(
-            part ->
-                cluster
-                    .context()
-                    .tracker()
-                    .report(
-                        "plan",
-                        "the running brokers can't be compared with the specification, so all steps run: "
-                            + part));
+        .forEach(part ->
+            cluster
+                .context()
+                .tracker()
+                .report(
+                    "plan",
+                    "the running brokers can't be compared with the specification, so all steps run: "
+                        + part));
     return areDone && cluster.notCompared().isEmpty();
   }
 

@@ -33,13 +33,12 @@ final class DrainBrokers implements DeploymentStep {
         Kind.DRAIN,
         "brokers",
         scaling.leaving().stream()
-            .map(
-                broker ->
-                    ChangeItem.of(
-                        Action.REMOVE,
-                        ChangeSubject.node(
-                            difference.rendered().plan(), NodeRole.BROKER, scaling.pod(broker)),
-                        ChangeReason.DRAINED.of()))
+            .map(broker ->
+                ChangeItem.of(
+                    Action.REMOVE,
+                    ChangeSubject.node(
+                        difference.rendered().plan(), NodeRole.BROKER, scaling.pod(broker)),
+                    ChangeReason.DRAINED.of()))
             .toList());
   }
 
@@ -61,13 +60,12 @@ final class DrainBrokers implements DeploymentStep {
                     .filter(
                         broker -> scaling.isRemoved(broker) && !scaling.leaving().contains(broker))
                     .sorted()
-                    .map(
-                        broker ->
-                            ChangeItem.of(
-                                Action.REMOVE,
-                                ChangeSubject.node(
-                                    cluster.plan(), NodeRole.BROKER, scaling.pod(broker)),
-                                ChangeReason.STILL_REGISTERED.of()))
+                    .map(broker ->
+                        ChangeItem.of(
+                            Action.REMOVE,
+                            ChangeSubject.node(
+                                cluster.plan(), NodeRole.BROKER, scaling.pod(broker)),
+                            ChangeReason.STILL_REGISTERED.of()))
                     .toList()));
   }
 
@@ -107,17 +105,14 @@ final class DrainBrokers implements DeploymentStep {
     Scaling scaling = consent.difference().scaling();
     return consent
         .approved()
-        .map(
-            changes ->
-                changes.has(Kind.DRAIN)
-                    && value
-                        .delta()
-                        .after()
-                        .equals(Optional.of(String.valueOf(scaling.desiredReplicas()))))
-        .orElseGet(
-            () ->
-                !scaling.leaving().isEmpty()
-                    || !consent.notes().read(StateField.LEAVING).isEmpty());
+        .map(changes ->
+            changes.has(Kind.DRAIN)
+                && value
+                    .delta()
+                    .after()
+                    .equals(Optional.of(String.valueOf(scaling.desiredReplicas()))))
+        .orElseGet(() ->
+            !scaling.leaving().isEmpty() || !consent.notes().read(StateField.LEAVING).isEmpty());
   }
 
   @Override

@@ -61,14 +61,11 @@ final class ExpandVolumes implements DeploymentStep {
     return effect instanceof Effect.Expansion expansion
         && consent
             .approved()
-            .map(
-                changes ->
-                    changes.hasAny(RiskCode.EXPANDED_VOLUMES)
-                        && changes.has(Action.PATCH, expansion.claim()))
-            .orElseGet(
-                () ->
-                    ClusterClaims.isOfNodes(
-                        consent.spec(), (PersistentVolumeClaim) expansion.claim()));
+            .map(changes ->
+                changes.hasAny(RiskCode.EXPANDED_VOLUMES)
+                    && changes.has(Action.PATCH, expansion.claim()))
+            .orElseGet(() ->
+                ClusterClaims.isOfNodes(consent.spec(), (PersistentVolumeClaim) expansion.claim()));
   }
 
   @Override

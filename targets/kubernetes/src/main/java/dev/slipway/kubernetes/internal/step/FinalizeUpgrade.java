@@ -58,13 +58,12 @@ final class FinalizeUpgrade implements DeploymentStep {
             Kind.FINALIZE,
             "the upgrade",
             used.stream()
-                .map(
-                    version ->
-                        ChangeItem.of(
-                            Action.PATCH,
-                            ChangeSubject.Part.FEATURES,
-                            ChangeReason.OTHER_FEATURES.of(version, next.get()),
-                            ChangeReason.CAN_BE_HELD.of()))
+                .map(version ->
+                    ChangeItem.of(
+                        Action.PATCH,
+                        ChangeSubject.Part.FEATURES,
+                        ChangeReason.OTHER_FEATURES.of(version, next.get()),
+                        ChangeReason.CAN_BE_HELD.of()))
                 .toList())
         .withRisk(Kind.FINALIZE, RiskCode.FINALIZED_UPGRADE);
   }
@@ -76,9 +75,8 @@ final class FinalizeUpgrade implements DeploymentStep {
         ? Optional.of("unknown")
         : recorded
             .map(FeatureVersion::version)
-            .or(
-                () ->
-                    cluster.deployed().flatMap(before -> BrokerProtocol.of(before.spec().kafka())))
+            .or(() ->
+                cluster.deployed().flatMap(before -> BrokerProtocol.of(before.spec().kafka())))
             .filter(used -> next.compareTo(used) > 0)
             .map(BrokerProtocol::toString);
   }
@@ -88,10 +86,9 @@ final class FinalizeUpgrade implements DeploymentStep {
     return Acceptance.of(KafkaWrite.Kind.FEATURES).covers(effect)
         && consent
             .approved()
-            .map(
-                changes ->
-                    !consent.difference().hasData()
-                        || changes.hasAny(RiskCode.FINALIZED_UPGRADE, RiskCode.FINALIZED_MIGRATION))
+            .map(changes ->
+                !consent.difference().hasData()
+                    || changes.hasAny(RiskCode.FINALIZED_UPGRADE, RiskCode.FINALIZED_MIGRATION))
             .orElse(consent.finalizes());
   }
 
@@ -115,12 +112,11 @@ final class FinalizeUpgrade implements DeploymentStep {
     if (holdsBeforeFinalizing && notes.read(StateField.FEATURES).isEmpty()) {
       // The state of the cluster was deleted, and with it the record of its features.
       RunningVersions.unfinalized(plan, admin, false)
-          .ifPresent(
-              used -> {
-                notes.write(StateField.FEATURES, Optional.of(FeatureVersion.enabled(used)));
-                recordHold(plan, true, notes);
-                ReleaseVersion.write(rollout.context().writer(), plan, used);
-              });
+          .ifPresent(used -> {
+            notes.write(StateField.FEATURES, Optional.of(FeatureVersion.enabled(used)));
+            recordHold(plan, true, notes);
+            ReleaseVersion.write(rollout.context().writer(), plan, used);
+          });
     }
     if (holdsBeforeFinalizing || specified.isEmpty()) {
       return;
@@ -163,10 +159,9 @@ final class FinalizeUpgrade implements DeploymentStep {
     boolean isUnfinalized =
         plan.spec().migration().isPresent()
             || (plan.quorum() instanceof QuorumPlan.Kraft
-                ? used.flatMap(
-                        features ->
-                            BrokerProtocol.of(kafka)
-                                .filter(specified -> !specified.equals(features.version())))
+                ? used.flatMap(features ->
+                        BrokerProtocol.of(kafka)
+                            .filter(specified -> !specified.equals(features.version())))
                     .isPresent()
                 : !BrokerProtocol.of(kafka).equals(BrokerProtocol.of(kafka.version())));
     notes.write(StateField.HELD, holds && isUnfinalized);

@@ -26,21 +26,19 @@ final class FullVolumes {
   /** Replaces each such pod once, as soon as its volume is larger. */
   void poll(Map<String, Pod> pods) {
     KubernetesClient client = rollout.context().client();
-    pods.forEach(
-        (name, pod) -> {
-          if (PodHealth.backsOff(pod)
-              && !pod.isMarkedForDeletion()
-              && growing.removeIf(
-                  claim ->
-                      PodNames.isClaimOf(claim.getMetadata().getName(), name)
-                          && VolumeExpansion.isLargerForNewPod(client.resource(claim).get()))) {
+    pods.forEach((name, pod) -> {
+      if (PodHealth.backsOff(pod)
+          && !pod.isMarkedForDeletion()
+          && growing.removeIf(claim ->
+              PodNames.isClaimOf(claim.getMetadata().getName(), name)
+                  && VolumeExpansion.isLargerForNewPod(client.resource(claim).get()))) {
 
-            rollout
-                .context()
-                .tracker()
-                .report("restart", name + " restarts, since its volume is larger now");
-            rollout.context().writer().delete(pod);
-          }
-        });
+        rollout
+            .context()
+            .tracker()
+            .report("restart", name + " restarts, since its volume is larger now");
+        rollout.context().writer().delete(pod);
+      }
+    });
   }
 }

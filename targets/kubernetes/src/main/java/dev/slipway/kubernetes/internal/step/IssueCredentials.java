@@ -61,12 +61,10 @@ final class IssueCredentials implements DeploymentStep {
     TargetContext target = cluster.context().target();
     SaslPasswords.of(target.client(), cluster.plan()).ifPresent(SaslPasswords::require);
     SecurityPlan.of(cluster.plan())
-        .ifPresent(
-            security ->
-                new CredentialSources(target.writer(), security)
-                    .requirePossible(
-                        cluster.difference().observed(),
-                        cluster.deployed().map(ClusterPlan::spec)));
+        .ifPresent(security ->
+            new CredentialSources(target.writer(), security)
+                .requirePossible(
+                    cluster.difference().observed(), cluster.deployed().map(ClusterPlan::spec)));
   }
 
   @Override

@@ -290,11 +290,10 @@ public final class ListenerUpdater {
   }
 
   private void sendRequests(KubernetesAccess access, Consumer<ClusterAdmin> work) {
-    requests.run(
-        () -> {
-          try (ClusterAdmin admin = access.admin()) {
-            work.accept(admin);
-          }
-        });
+    requests.run(() -> {
+      try (ClusterAdmin admin = access.admin()) {
+        work.accept(admin);
+      }
+    });
   }
 }

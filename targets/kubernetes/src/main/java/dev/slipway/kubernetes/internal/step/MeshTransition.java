@@ -38,26 +38,18 @@ public final class MeshTransition {
         difference
             .observed()
             .state(to.plan().name())
-            .flatMap(
-                state ->
-                    state
-                        .maskedSpec(json)
-                        .map(
-                            spec ->
-                                state.plan(
-                                    spec, json, SecretSource.none(), context.planner()::facts)))
+            .flatMap(state ->
+                state
+                    .maskedSpec(json)
+                    .map(spec ->
+                        state.plan(spec, json, SecretSource.none(), context.planner()::facts)))
             .map(context.planner()::render)
             .stream();
     MeshMigration migration =
         MeshMigration.of(
             Stream.concat(from, Stream.of(to))
-                .flatMap(
-                    rendered ->
-                        context
-                            .planner()
-                            .mesh(rendered)
-                            .whileJoining(rendered.manifests())
-                            .stream())
+                .flatMap(rendered ->
+                    context.planner().mesh(rendered).whileJoining(rendered.manifests()).stream())
                 .filter(difference::isPolicy),
             context.reader().contributed(to.plan(), difference.observed()).stream()
                 .filter(difference::isPolicy)

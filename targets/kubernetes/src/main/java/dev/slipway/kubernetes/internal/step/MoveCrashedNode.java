@@ -24,19 +24,18 @@ final class MoveCrashedNode implements DeploymentStep {
     Difference difference = rollout.difference();
     for (VolumeMove move : difference.volumeMoves().open()) {
       move.claims()
-          .forEach(
-              (node, claim) -> {
-                Pod pod = difference.pods().get(node.name());
-                if (pod != null
-                    && crashes(pod)
-                    && !claim.isMarkedForDeletion()
-                    && difference.observed().like(move.set()).isPresent()
-                    && areFormed(difference)) {
-                  rollout.access().updatePlan(rollout.plan());
-                  VolumeTrial.deletingAfterFailure(
-                      rollout, () -> new NodeMove(rollout, move).replaceCrashed(node, pod));
-                }
-              });
+          .forEach((node, claim) -> {
+            Pod pod = difference.pods().get(node.name());
+            if (pod != null
+                && crashes(pod)
+                && !claim.isMarkedForDeletion()
+                && difference.observed().like(move.set()).isPresent()
+                && areFormed(difference)) {
+              rollout.access().updatePlan(rollout.plan());
+              VolumeTrial.deletingAfterFailure(
+                  rollout, () -> new NodeMove(rollout, move).replaceCrashed(node, pod));
+            }
+          });
     }
   }
 

@@ -89,20 +89,19 @@ final class MoveVolumes implements DeploymentStep {
     items.add(ChangeItem.of(Action.CREATE, TRIALS, ChangeReason.TRIAL_VOLUME.of()));
     items.add(ChangeItem.of(Action.PATCH, move.set(), ChangeReason.SELECTED_NODE.of()));
     move.claims()
-        .forEach(
-            (node, claim) -> {
-              items.add(
-                  ChangeItem.of(
-                      Action.REMOVE,
-                      claim,
-                      ChangeReason.OTHER_VOLUME.of(
-                          VolumeMove.storage(claim), VolumeMove.storage(move.template()))));
-              items.add(
-                  ChangeItem.of(
-                      Action.RESTART,
-                      ChangeSubject.node(plan, role, node.name()),
-                      ChangeReason.MOVING_NODE.of()));
-            });
+        .forEach((node, claim) -> {
+          items.add(
+              ChangeItem.of(
+                  Action.REMOVE,
+                  claim,
+                  ChangeReason.OTHER_VOLUME.of(
+                      VolumeMove.storage(claim), VolumeMove.storage(move.template()))));
+          items.add(
+              ChangeItem.of(
+                  Action.RESTART,
+                  ChangeSubject.node(plan, role, node.name()),
+                  ChangeReason.MOVING_NODE.of()));
+        });
     return step(move, items);
   }
 
@@ -129,14 +128,12 @@ final class MoveVolumes implements DeploymentStep {
     }
     Set<String> single = new TreeSet<>();
     ofBrokers(cluster)
-        .ifPresent(
-            move ->
-                safety(cluster)
-                    .ifPresent(
-                        safety ->
-                            move.claims()
-                                .keySet()
-                                .forEach(broker -> single.addAll(safety.onlyOn(broker.id())))));
+        .ifPresent(move ->
+            safety(cluster)
+                .ifPresent(safety ->
+                    move.claims()
+                        .keySet()
+                        .forEach(broker -> single.addAll(safety.onlyOn(broker.id())))));
     single.removeAll(AddReplicas.growing(cluster));
     List<ChangeItem> deletions =
         ChangeSet.of(steps).changes().stream()
@@ -146,20 +143,18 @@ final class MoveVolumes implements DeploymentStep {
             Kind.SETTINGS,
             "topics with one replica",
             single.stream()
-                .map(
-                    topic ->
-                        ChangeItem.of(
-                            Action.PATCH,
-                            ChangeSubject.topic(topic),
-                            ChangeReason.SECOND_REPLICAS.of()))
+                .map(topic ->
+                    ChangeItem.of(
+                        Action.PATCH,
+                        ChangeSubject.topic(topic),
+                        ChangeReason.SECOND_REPLICAS.of()))
                 .toList())
         .and(
             Work.of(steps)
-                .describing(
-                    subject ->
-                        subject.equals(subject(NodeRole.BROKER))
-                            ? Transfer.withAmount(subject, copiedByBrokers(cluster))
-                            : subject))
+                .describing(subject ->
+                    subject.equals(subject(NodeRole.BROKER))
+                        ? Transfer.withAmount(subject, copiedByBrokers(cluster))
+                        : subject))
         .withRisks(List.of(ChangeRisk.ofChanges(RiskCode.REPLACED_VOLUMES, deletions)));
   }
 
@@ -249,14 +244,13 @@ final class MoveVolumes implements DeploymentStep {
     Optional<VolumeMove> brokers = ofBrokers(cluster).filter(move -> !move.isBegun());
     brokers
         .flatMap(move -> safety(cluster))
-        .ifPresent(
-            safety ->
-                refusals.addAll(
-                    Refusal.of(
-                        ChangeSubject.Part.VOLUMES,
-                        () ->
-                            VolumeMoveCheck.requireSafe(
-                                name, brokers.get(), safety, AddReplicas.growing(cluster)))));
+        .ifPresent(safety ->
+            refusals.addAll(
+                Refusal.of(
+                    ChangeSubject.Part.VOLUMES,
+                    () ->
+                        VolumeMoveCheck.requireSafe(
+                            name, brokers.get(), safety, AddReplicas.growing(cluster)))));
     return refusals;
   }
 

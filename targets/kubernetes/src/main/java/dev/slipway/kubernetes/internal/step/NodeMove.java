@@ -214,9 +214,8 @@ final class NodeMove implements VolumeReplacement {
   @Override
   public void copy(NodePlan node, Runnable restart) {
     if (isOfBrokers() && rollout.throttle().perSecond().isPresent()) {
-      rollout.withAllBrokers(
-          admin ->
-              rollout.throttle().set(admin.replicas(), safety(admin, false).topics(node.id())));
+      rollout.withAllBrokers(admin ->
+          rollout.throttle().set(admin.replicas(), safety(admin, false).topics(node.id())));
     }
     try {
       restart.run();
@@ -237,11 +236,10 @@ final class NodeMove implements VolumeReplacement {
     }
     if (isOfBrokers()) {
       rollout.setTopics(Optional.empty());
-      rollout.withAllBrokers(
-          admin -> {
-            temporary(admin).remove();
-            rollout.throttle().lift(admin.replicas());
-          });
+      rollout.withAllBrokers(admin -> {
+        temporary(admin).remove();
+        rollout.throttle().lift(admin.replicas());
+      });
     }
     context()
         .tracker()

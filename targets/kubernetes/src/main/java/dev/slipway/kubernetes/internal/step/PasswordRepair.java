@@ -60,13 +60,12 @@ final class PasswordRepair {
     Optional<SecurityUpdater> security = security();
     Set<String> before =
         security
-            .flatMap(
-                own ->
-                    attempt(
-                        broker,
-                        () ->
-                            new BrokerPasswords(own.storedUsers(rollout.access()))
-                                .presentAt(broker.id())))
+            .flatMap(own ->
+                attempt(
+                    broker,
+                    () ->
+                        new BrokerPasswords(own.storedUsers(rollout.access()))
+                            .presentAt(broker.id())))
             .orElse(Set.of());
     restart.run();
     security.ifPresent(own -> repair(own, broker, before));
@@ -77,10 +76,9 @@ final class PasswordRepair {
     return rollout
         .security()
         .filter(any -> PlannedUsers.isSecured(plan) && plan.usesKraft(NodeRole.BROKER))
-        .filter(
-            any ->
-                plan.listeners().stream()
-                    .anyMatch(one -> one.security().accepts(Authentication.SCRAM_SHA_512)));
+        .filter(any ->
+            plan.listeners().stream()
+                .anyMatch(one -> one.security().accepts(Authentication.SCRAM_SHA_512)));
   }
 
   /**

@@ -110,18 +110,17 @@ record PreRestartActions(
       listeners.requireNewAddresses(access);
     }
     if (!plan.usesKraft(NodeRole.BROKER) && !plan.listenersChangeLive()) {
-      requests.run(
-          () -> {
-            try (ClusterAdmin admin = access.admin()) {
-              new DynamicListeners(access, admin, tracker).deleteDynamicConfig(node.id());
-            } catch (IllegalStateException e) {
-              tracker.report(
-                  "restart",
-                  node.name()
-                      + " may advertise its old addresses after the restart, since its dynamic listener configuration can't be removed: "
-                      + e.getMessage());
-            }
-          });
+      requests.run(() -> {
+        try (ClusterAdmin admin = access.admin()) {
+          new DynamicListeners(access, admin, tracker).deleteDynamicConfig(node.id());
+        } catch (IllegalStateException e) {
+          tracker.report(
+              "restart",
+              node.name()
+                  + " may advertise its old addresses after the restart, since its dynamic listener configuration can't be removed: "
+                  + e.getMessage());
+        }
+      });
     }
   }
 

@@ -44,11 +44,10 @@ final class ProtectTopics implements DeploymentStep {
     rollout
         .serving()
         .filter(deployed -> protection.isNeeded())
-        .ifPresent(
-            deployed ->
-                context.withBrokers(
-                    deployed,
-                    "the topic configs that protect records from the new broker defaults can't be set",
-                    admin -> protection.requests().apply(admin, context.target().state())));
+        .ifPresent(deployed ->
+            context.withBrokers(
+                deployed,
+                "the topic configs that protect records from the new broker defaults can't be set",
+                admin -> protection.requests().apply(admin, context.target().state())));
   }
 }

@@ -61,11 +61,10 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
                   List.of(namespace),
                   List.of(stored))
                   .stream())
-          .filter(
-              object ->
-                  namespace.equals(object.getMetadata().getNamespace())
-                      && !Ownership.isAlias(object)
-                      && !Ownership.isCopy(object))
+          .filter(object ->
+              namespace.equals(object.getMetadata().getNamespace())
+                  && !Ownership.isAlias(object)
+                  && !Ownership.isCopy(object))
           .forEach(context.writer()::delete);
     }
     context
@@ -101,10 +100,9 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
                 () -> {
                   List<T> there =
                       objects.list().getItems().stream()
-                          .filter(
-                              object ->
-                                  !(object instanceof PersistentVolumeClaim claim)
-                                      || ClusterClaims.isOfNodes(stored, claim))
+                          .filter(object ->
+                              !(object instanceof PersistentVolumeClaim claim)
+                                  || ClusterClaims.isOfNodes(stored, claim))
                           .toList();
                   // Kafka needs none of the data of these nodes, and has no controller during a
                   // rollback.

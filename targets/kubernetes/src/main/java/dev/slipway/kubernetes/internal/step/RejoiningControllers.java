@@ -50,10 +50,9 @@ final class RejoiningControllers {
         plan.workloads().stream()
             .filter(workload -> workload.roles().contains(NodeRole.CONTROLLER))
             .flatMap(workload -> workload.nodes().stream())
-            .filter(
-                node ->
-                    members.contains(node.id())
-                        && has(pods, node, pod -> PodHealth.runs(pod) && !PodHealth.isReady(pod)))
+            .filter(node ->
+                members.contains(node.id())
+                    && has(pods, node, pod -> PodHealth.runs(pod) && !PodHealth.isReady(pod)))
             .map(NodePlan::id)
             .toList();
     if (unready.isEmpty()

@@ -82,11 +82,10 @@ final class RemoveObsoleteObjects implements DeploymentStep {
         && consent
             .approved()
             .map(changes -> changes.has(Action.REMOVE, deletion.object()))
-            .orElseGet(
-                () ->
-                    consent.difference().leftovers().stream()
-                        .map(ResourceRef::of)
-                        .anyMatch(ResourceRef.of(deletion.object())::equals));
+            .orElseGet(() ->
+                consent.difference().leftovers().stream()
+                    .map(ResourceRef::of)
+                    .anyMatch(ResourceRef.of(deletion.object())::equals));
   }
 
   @Override
@@ -143,21 +142,19 @@ final class RemoveObsoleteObjects implements DeploymentStep {
             .filter(PersistentVolumeClaim.class::isInstance)
             .collect(Collectors.toCollection(HashSet::new));
     if (!full.isEmpty()) {
-      requests.run(
-          () -> {
-            try (ClusterAdmin admin = access.admin()) {
-              // While a replica is being moved, the one from which it is copied may be the only
-              // one.
-              admin.replicas().place(List.of(), Duration.ZERO, left -> {});
-              List<PartitionReplicas> partitions = admin.replicas().partitions();
-              full.removeIf(
-                  claim ->
-                      UnusedVolumes.isEmpty(
-                          claim, NodeLayout.of(access.plan().spec(), NodeRole.BROKER), partitions));
-            } catch (IllegalStateException brokersUnavailable) {
-              // All volumes are kept.
-            }
-          });
+      requests.run(() -> {
+        try (ClusterAdmin admin = access.admin()) {
+          // While a replica is being moved, the one from which it is copied may be the only
+          // one.
+          admin.replicas().place(List.of(), Duration.ZERO, left -> {});
+          List<PartitionReplicas> partitions = admin.replicas().partitions();
+          full.removeIf(claim ->
+              UnusedVolumes.isEmpty(
+                  claim, NodeLayout.of(access.plan().spec(), NodeRole.BROKER), partitions));
+        } catch (IllegalStateException brokersUnavailable) {
+          // All volumes are kept.
+        }
+      });
     }
     return full;
   }

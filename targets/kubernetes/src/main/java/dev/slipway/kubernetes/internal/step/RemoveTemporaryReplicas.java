@@ -56,10 +56,9 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
         Kind.SETTINGS,
         "topics with one replica",
         topics.entrySet().stream()
-            .map(
-                topic ->
-                    ChangeItem.of(
-                        Action.PATCH, ChangeSubject.topic(topic.getKey()), topic.getValue().of()))
+            .map(topic ->
+                ChangeItem.of(
+                    Action.PATCH, ChangeSubject.topic(topic.getKey()), topic.getValue().of()))
             .toList());
   }
 
@@ -86,11 +85,9 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
   public void run(Rollout rollout) {
     if (!rollout.annotations().read(StateField.SECOND_COPIES).isEmpty()) {
       rollout.setTopics(Optional.empty());
-      rollout.withAllBrokers(
-          admin ->
-              new TemporaryReplicas(
-                      admin.replicas(), rollout.throttle(), rollout.context().tracker())
-                  .remove());
+      rollout.withAllBrokers(admin ->
+          new TemporaryReplicas(admin.replicas(), rollout.throttle(), rollout.context().tracker())
+              .remove());
     }
   }
 }

@@ -102,10 +102,9 @@ final class RemoveUnboundClaims implements DeploymentStep {
                   context.client().persistentVolumes(),
                   page ->
                       page.stream()
-                          .filter(
-                              volume ->
-                                  volume.getSpec().getClaimRef() != null
-                                      && uid.equals(volume.getSpec().getClaimRef().getUid()))
+                          .filter(volume ->
+                              volume.getSpec().getClaimRef() != null
+                                  && uid.equals(volume.getSpec().getClaimRef().getUid()))
                           .toList())
               .isEmpty();
     } catch (KubernetesClientException e) {

@@ -192,10 +192,9 @@ final class RestartCauses {
 
                 // Credentials are files of mounted Secrets too, but no manifest has them.
                 .filter(after::containsKey)
-                .flatMap(
-                    file ->
-                        ofFile(file, before.get(file), Objects.requireNonNull(after.get(file)))
-                            .stream()))
+                .flatMap(file ->
+                    ofFile(file, before.get(file), Objects.requireNonNull(after.get(file)))
+                        .stream()))
         .toList();
   }
 
@@ -222,18 +221,16 @@ final class RestartCauses {
     Container planned = container(without(plannedParts, wanted.getSpec().getTemplate()));
     return pod.getSpec().getContainers().stream()
         .filter(container -> container.getName().equals(planned.getName()))
-        .map(
-            container ->
-                new PodTemplateSpecBuilder()
-                    .withNewMetadata()
-                    .endMetadata()
-                    .withNewSpec()
-                    .withContainers(container)
-                    .endSpec()
-                    .build())
-        .flatMap(
-            template ->
-                fields.ofContainer(planned, container(without(formerParts, template))).stream())
+        .map(container ->
+            new PodTemplateSpecBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .withNewSpec()
+                .withContainers(container)
+                .endSpec()
+                .build())
+        .flatMap(template ->
+            fields.ofContainer(planned, container(without(formerParts, template))).stream())
         .toList();
   }
 

@@ -64,9 +64,8 @@ record RestartLosses(Difference difference, List<ChangeStep> steps, List<Stage> 
             stages.stream().flatMap(stage -> stage.description().stream()).distinct())
         .flatMap(step -> step.changes().stream())
         .filter(change -> change.action() == Action.RESTART)
-        .filter(
-            change ->
-                !(change.subject() instanceof ChangeSubject.Node node) || roles.test(node.role()))
+        .filter(change ->
+            !(change.subject() instanceof ChangeSubject.Node node) || roles.test(node.role()))
         .toList();
   }
 

@@ -152,13 +152,9 @@ final class RestartPods implements DeploymentStep {
         () ->
             context
                 .requests()
-                .run(
-                    () ->
-                        UpgradePreflight.run(
-                            context.target(),
-                            context.tracker(),
-                            cluster.difference(),
-                            running.get())));
+                .run(() ->
+                    UpgradePreflight.run(
+                        context.target(), context.tracker(), cluster.difference(), running.get())));
   }
 
   /** Returns the plan of the running brokers if they get another image. A takeover has checked. */

@@ -35,11 +35,10 @@ record RollbackPreparation(DeployContext context, ClusterSpec stored, StateStore
       return;
     }
     if (next == Phase.BROKER_ROLLBACK && MigrationSpec.controllersOf(desired.goal()).isEmpty()) {
-      withStores(
-          stores -> {
-            stores.awaitRollback();
-            return true;
-          });
+      withStores(stores -> {
+        stores.awaitRollback();
+        return true;
+      });
     } else if (next == Phase.CONTROLLER_REMOVAL) {
       Optional<String> differences = withStores(NodeRequests.Stores::copyToZooKeeper);
       if (differences.isPresent()) {

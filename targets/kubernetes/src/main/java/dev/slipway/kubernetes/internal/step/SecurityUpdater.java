@@ -102,10 +102,8 @@ public final class SecurityUpdater {
   public static Optional<SecurityUpdater> comparing(
       TargetContext target, Difference difference, ProgressTracker tracker) {
     return SecurityPlan.of(difference.rendered().plan())
-        .map(
-            plan ->
-                new SecurityUpdater(
-                    target, plan, tracker, store -> store.in(difference.observed())));
+        .map(plan ->
+            new SecurityUpdater(target, plan, tracker, store -> store.in(difference.observed())));
   }
 
   private static Map<String, String> metrics(
@@ -140,15 +138,14 @@ public final class SecurityUpdater {
   private List<ChangeItem> writeCertificates(Credentials former, Instant now) {
     store
         .missingSecrets()
-        .forEach(
-            (user, secret) ->
-                skipped.addAll(
-                    List.of(
-                        SkippedEntities.user(
-                            user,
-                            "Its Secret " + secret + " is missing.",
-                            "restore the Secret, or deploy the stored specification, which issues new credentials")),
-                    tracker));
+        .forEach((user, secret) ->
+            skipped.addAll(
+                List.of(
+                    SkippedEntities.user(
+                        user,
+                        "Its Secret " + secret + " is missing.",
+                        "restore the Secret, or deploy the stored specification, which issues new credentials")),
+                tracker));
     return store.writeCertificates(former.with(complete(former, now).files()));
   }
 

@@ -22,9 +22,8 @@ final class ServedBrokers {
 
   static Optional<WorkloadPlan> brokers(ClusterPlan plan) {
     return plan.workload(NodeRole.BROKER)
-        .filter(
-            nodes ->
-                nodes.replicas() > 1 && nodes.asked().storage() instanceof StorageSpec.Persistent);
+        .filter(nodes ->
+            nodes.replicas() > 1 && nodes.asked().storage() instanceof StorageSpec.Persistent);
   }
 
   static boolean areRecorded(Difference difference) {
@@ -51,10 +50,9 @@ final class ServedBrokers {
     List<String> all = PodNames.nodes(plan, NodeRole.BROKER);
     List<String> withoutVolume =
         all.stream()
-            .filter(
-                node ->
-                    !VolumeSpread.hasVolume(
-                        node, difference.observed().all(PersistentVolumeClaim.class)))
+            .filter(node ->
+                !VolumeSpread.hasVolume(
+                    node, difference.observed().all(PersistentVolumeClaim.class)))
             .toList();
     // Volumes outlive the file if the cluster is deleted. The others must be able to serve.
     if (names.isEmpty()

@@ -47,21 +47,18 @@ public final class TopicValidation {
     int running = admin.replicas().racks().size();
     List<TopicPlan> fitting =
         requests.created().stream()
-            .map(
-                topic ->
-                    new TopicPlan(
-                        topic.name(),
-                        topic.partitions(),
-                        Math.min(running, topic.replicas()),
-                        topic.replicasAsked(),
-                        topic.settings()))
+            .map(topic ->
+                new TopicPlan(
+                    topic.name(),
+                    topic.partitions(),
+                    Math.min(running, topic.replicas()),
+                    topic.replicasAsked(),
+                    topic.settings()))
             .toList();
     return admin.validateTopics(fitting, requests.partitions(), requests.settings()).stream()
         // A policy may refuse only the lower number of replicas.
-        .filter(
-            refusal ->
-                fitting.equals(requests.created())
-                    || !refusal.reason().startsWith("PolicyViolation"))
+        .filter(refusal ->
+            fitting.equals(requests.created()) || !refusal.reason().startsWith("PolicyViolation"))
         .filter(refusal -> !refusal.isTemporary())
         .toList();
   }

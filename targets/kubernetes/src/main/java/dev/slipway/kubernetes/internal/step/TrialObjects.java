@@ -158,14 +158,13 @@ record TrialObjects(
         .addToLabels(LABEL, cluster)
         .withOwnerReferences(
             owner.stream()
-                .map(
-                    one ->
-                        new OwnerReferenceBuilder()
-                            .withApiVersion(one.getApiVersion())
-                            .withKind(one.getKind())
-                            .withName(one.getMetadata().getName())
-                            .withUid(one.getMetadata().getUid())
-                            .build())
+                .map(one ->
+                    new OwnerReferenceBuilder()
+                        .withApiVersion(one.getApiVersion())
+                        .withKind(one.getKind())
+                        .withName(one.getMetadata().getName())
+                        .withUid(one.getMetadata().getUid())
+                        .build())
                 .toList())
         .build();
   }

@@ -36,14 +36,13 @@ final class UpdateLabels implements DeploymentStep {
     MetadataPatches patches = rollout.difference().metadata();
     patches
         .denied()
-        .forEach(
-            permission ->
-                context
-                    .tracker()
-                    .warn(
-                        "labels",
-                        "the cluster's labels and annotations can't be set in place, since the account may not "
-                            + permission));
+        .forEach(permission ->
+            context
+                .tracker()
+                .warn(
+                    "labels",
+                    "the cluster's labels and annotations can't be set in place, since the account may not "
+                        + permission));
     patches.run(context.writer(), context.requests());
   }
 }

@@ -33,12 +33,8 @@ final class UpdatePermissions implements DeploymentStep {
         .isPresent()) {
       rollout
           .security()
-          .ifPresent(
-              security ->
-                  rollout
-                      .context()
-                      .requests()
-                      .run(() -> security.updatePermissions(rollout.access())));
+          .ifPresent(security ->
+              rollout.context().requests().run(() -> security.updatePermissions(rollout.access())));
     }
   }
 }

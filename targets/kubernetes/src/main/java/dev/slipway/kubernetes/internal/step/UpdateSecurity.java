@@ -38,11 +38,10 @@ final class UpdateSecurity implements DeploymentStep {
     cluster
         .security()
         .filter(security -> cluster.reachesEachBroker())
-        .flatMap(
-            security ->
-                cluster.read(
-                    NotCompared.Kind.CERTIFICATES,
-                    admin -> security.certificateChanges(cluster.planned(), admin)))
+        .flatMap(security ->
+            cluster.read(
+                NotCompared.Kind.CERTIFICATES,
+                admin -> security.certificateChanges(cluster.planned(), admin)))
         .ifPresent(changes::addAll);
     List<Delta> users =
         withNewPasswords(
@@ -73,10 +72,9 @@ final class UpdateSecurity implements DeploymentStep {
               if (security.isPresent() && !logsIn) {
                 cluster.skip(NotCompared.Kind.PASSWORDS, NotCompared.Obstacle.OTHER_LISTENERS);
               }
-              return security.map(
-                  own ->
-                      withMissingPasswords(
-                          own.userChanges(cluster.planned(), admin, logsIn), own, cluster));
+              return security.map(own ->
+                  withMissingPasswords(
+                      own.userChanges(cluster.planned(), admin, logsIn), own, cluster));
             })
         .flatMap(users -> users);
   }
@@ -110,11 +108,9 @@ final class UpdateSecurity implements DeploymentStep {
     Set<String> recorded = cluster.recorded(StateField.PRINCIPALS);
     Set<String> ofClients =
         SecurityPlan.of(running.get()).orElseThrow().users().stream()
-            .filter(
-                user ->
-                    hasPassword(user)
-                        && (cluster.difference().lacksState()
-                            || recorded.contains(user.principal())))
+            .filter(user ->
+                hasPassword(user)
+                    && (cluster.difference().lacksState() || recorded.contains(user.principal())))
             .map(UserPlan::name)
             .collect(Collectors.toSet());
     IssuedCredentials issued = IssuedCredentials.of(cluster);
@@ -144,12 +140,11 @@ final class UpdateSecurity implements DeploymentStep {
     if (!rollout.restartsBrokersLater()) {
       rollout
           .security()
-          .ifPresent(
-              security ->
-                  rollout
-                      .context()
-                      .requests()
-                      .run(() -> security.update(rollout.formerCredentials(), rollout.access())));
+          .ifPresent(security ->
+              rollout
+                  .context()
+                  .requests()
+                  .run(() -> security.update(rollout.formerCredentials(), rollout.access())));
     }
   }
 }

@@ -79,15 +79,13 @@ final class UpdateTopics implements DeploymentStep {
     DeployContext context = cluster.context();
     List<TopicPlan> planned = cluster.goal().topics();
     Optional<TopicComparison> read = compare(cluster);
-    read.ifPresent(
-        topics ->
-            context.target().skipped().addAll(topics.selection().skipped(), context.tracker()));
+    read.ifPresent(topics ->
+        context.target().skipped().addAll(topics.selection().skipped(), context.tracker()));
     List<Delta> deltas =
         read.map(TopicComparison::deltas)
-            .orElseGet(
-                () ->
-                    PlannedChanges.topics(
-                        cluster.started().map(ClusterPlan::topics).orElse(List.of()), planned));
+            .orElseGet(() ->
+                PlannedChanges.topics(
+                    cluster.started().map(ClusterPlan::topics).orElse(List.of()), planned));
     return Work.of(
             Kind.SETTINGS, "topics", List.copyOf(KafkaChanges.ofTopics(deltas, planned).values()))
         .describing(
@@ -105,23 +103,21 @@ final class UpdateTopics implements DeploymentStep {
         cluster
             .running()
             .filter(plan -> !cluster.context().target().options().transition().takesOver())
-            .filter(
-                plan ->
-                    cluster.isUpdate()
-                        || (Difference.serves(plan, cluster.difference()::isReady)
-                            && TopicValidation.isConclusive(plan, cluster.difference())));
+            .filter(plan ->
+                cluster.isUpdate()
+                    || (Difference.serves(plan, cluster.difference()::isReady)
+                        && TopicValidation.isConclusive(plan, cluster.difference())));
     if (running.isEmpty() || cluster.isKafkaUnreachable()) {
       return List.of();
     }
     List<TopicRefusal> refusals = validate(cluster, running.get());
     return Refusal.of(
         refusals.stream()
-            .map(
-                refusal ->
-                    ChangeItem.of(
-                        Action.REFUSE,
-                        ChangeSubject.topic(refusal.topic()),
-                        ChangeReason.DESCRIBED.of(PrintableText.escaped(refusal.reason()))))
+            .map(refusal ->
+                ChangeItem.of(
+                    Action.REFUSE,
+                    ChangeSubject.topic(refusal.topic()),
+                    ChangeReason.DESCRIBED.of(PrintableText.escaped(refusal.reason()))))
             .toList(),
         () -> TopicValidation.requireNone(running.get().name(), refusals));
   }
@@ -201,13 +197,12 @@ final class UpdateTopics implements DeploymentStep {
     ClusterPlan plan = rollout.plan();
     return rollout
         .topics()
-        .map(
-            existing -> {
-              Set<String> names = TopicSettings.withRemovedSettings(rollout.annotations());
-              TopicState.deltas(plan.topics(), existing, Map.of())
-                  .forEach(delta -> names.add(delta.subject().name()));
-              return among(plan, names);
-            })
+        .map(existing -> {
+          Set<String> names = TopicSettings.withRemovedSettings(rollout.annotations());
+          TopicState.deltas(plan.topics(), existing, Map.of())
+              .forEach(delta -> names.add(delta.subject().name()));
+          return among(plan, names);
+        })
         .orElse(plan.topics());
   }
 

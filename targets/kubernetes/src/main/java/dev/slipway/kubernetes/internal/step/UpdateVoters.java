@@ -72,10 +72,8 @@ final class UpdateVoters implements DeploymentStep {
 
   private static Stream<ChangeItem> items(Action action, List<Integer> ids, ChangeReason reason) {
     return ids.stream()
-        .map(
-            id ->
-                ChangeItem.of(
-                    action, new ChangeSubject.Named("Voter", "Voter " + id), reason.of()));
+        .map(id ->
+            ChangeItem.of(action, new ChangeSubject.Named("Voter", "Voter " + id), reason.of()));
   }
 
   /** Returns the files that list the former voters until all planned controllers run. */

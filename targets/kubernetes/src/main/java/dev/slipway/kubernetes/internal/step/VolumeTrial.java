@@ -175,10 +175,9 @@ final class VolumeTrial {
 
   private Stream<String> warnings(HasMetadata object) {
     return rollout.pods().watch().warnings().stream()
-        .filter(
-            event ->
-                event.getInvolvedObject() != null
-                    && object.getMetadata().getUid().equals(event.getInvolvedObject().getUid()))
+        .filter(event ->
+            event.getInvolvedObject() != null
+                && object.getMetadata().getUid().equals(event.getInvolvedObject().getUid()))
         .flatMap(event -> Stream.ofNullable(event.getMessage()))
         .limit(2);
   }
@@ -190,16 +189,15 @@ final class VolumeTrial {
         .isPresent()) {
       Optional.ofNullable(rollout.context().client().resource(claim).get())
           .map(bound -> bound.getSpec().getVolumeName())
-          .ifPresent(
-              volume ->
-                  rollout
-                      .context()
-                      .tracker()
-                      .warn(
-                          "volumes",
-                          "the StorageClass retains PersistentVolume "
-                              + volume
-                              + ", which has no data; delete it and its disk"));
+          .ifPresent(volume ->
+              rollout
+                  .context()
+                  .tracker()
+                  .warn(
+                      "volumes",
+                      "the StorageClass retains PersistentVolume "
+                          + volume
+                          + ", which has no data; delete it and its disk"));
     }
   }
 

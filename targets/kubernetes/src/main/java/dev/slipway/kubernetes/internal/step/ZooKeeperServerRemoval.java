@@ -24,48 +24,43 @@ public record ZooKeeperServerRemoval(Optional<HasMetadata> set, int there) {
     return difference
         .rendered()
         .set(NodeRole.ZOOKEEPER)
-        .flatMap(
-            wanted ->
-                difference
-                    .observed()
-                    .like(wanted)
-                    .map(StatefulSet.class::cast)
-                    .map(set -> set.getSpec().getReplicas())
-                    .filter(there -> there > wanted.getSpec().getReplicas())
-                    .map(
-                        there ->
-                            new ZooKeeperServerRemoval(
-                                difference.of(Kind.WORKLOADS).stream()
-                                    .filter(
-                                        object ->
-                                            Ownership.named(object).equals(Ownership.named(wanted)))
-                                    .findFirst(),
-                                there)))
+        .flatMap(wanted ->
+            difference
+                .observed()
+                .like(wanted)
+                .map(StatefulSet.class::cast)
+                .map(set -> set.getSpec().getReplicas())
+                .filter(there -> there > wanted.getSpec().getReplicas())
+                .map(there ->
+                    new ZooKeeperServerRemoval(
+                        difference.of(Kind.WORKLOADS).stream()
+                            .filter(
+                                object -> Ownership.named(object).equals(Ownership.named(wanted)))
+                            .findFirst(),
+                        there)))
         .orElse(new ZooKeeperServerRemoval(Optional.empty(), 0));
   }
 
   /** Returns the workloads in the form in which all existing servers go on running. */
   List<HasMetadata> kept(Collection<HasMetadata> workloads) {
     return workloads.stream()
-        .map(
-            object ->
-                set.filter(object::equals).isEmpty()
-                    ? object
-                    : new StatefulSetBuilder((StatefulSet) object)
-                        .editSpec()
-                        .withReplicas(there)
-                        .endSpec()
-                        .build())
+        .map(object ->
+            set.filter(object::equals).isEmpty()
+                ? object
+                : new StatefulSetBuilder((StatefulSet) object)
+                    .editSpec()
+                    .withReplicas(there)
+                    .endSpec()
+                    .build())
         .toList();
   }
 
   /** Returns the names of the pods that are removed. */
   List<String> pods() {
     return set.map(StatefulSet.class::cast).stream()
-        .flatMap(
-            wanted ->
-                IntStream.range(wanted.getSpec().getReplicas(), there)
-                    .mapToObj(ordinal -> wanted.getMetadata().getName() + "-" + ordinal))
+        .flatMap(wanted ->
+            IntStream.range(wanted.getSpec().getReplicas(), there)
+                .mapToObj(ordinal -> wanted.getMetadata().getName() + "-" + ordinal))
         .toList();
   }
 }

@@ -148,14 +148,13 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
     Service live = target.client().resource(service).get();
     Optional<StatefulSet> selected =
         takeover.foreign().all(StatefulSet.class).stream()
-            .filter(
-                set ->
-                    set.getMetadata().getNamespace().equals(service.getMetadata().getNamespace())
-                        && service.getSpec().getSelector().entrySet().stream()
-                            .filter(label -> !label.getKey().startsWith("statefulset."))
-                            .allMatch(
-                                set.getSpec().getTemplate().getMetadata().getLabels().entrySet()
-                                    ::contains))
+            .filter(set ->
+                set.getMetadata().getNamespace().equals(service.getMetadata().getNamespace())
+                    && service.getSpec().getSelector().entrySet().stream()
+                        .filter(label -> !label.getKey().startsWith("statefulset."))
+                        .allMatch(
+                            set.getSpec().getTemplate().getMetadata().getLabels().entrySet()
+                                ::contains))
             .findFirst();
     if (live == null || Ownership.isOf(takeover.plan().name(), live) || selected.isEmpty()) {
       return;
@@ -184,10 +183,9 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
     }
     if (successor.isPresent()) {
       // Old charts list the ports between ZooKeeper servers at the Service for clients too.
-      ports.removeIf(
-          port ->
-              successor.get().getSpec().getPorts().stream()
-                  .noneMatch(planned -> planned.getPort().equals(port.getPort())));
+      ports.removeIf(port ->
+          successor.get().getSpec().getPorts().stream()
+              .noneMatch(planned -> planned.getPort().equals(port.getPort())));
       mark(service, Map.of("ports", ports));
     } else {
       // Without the component, it would also select the controllers of a later migration.

@@ -57,41 +57,33 @@ final class KeptOptions {
     compareOption("kafka.rackLabel", running.kafka(), spec.kafka(), KafkaSpec::rackLabel);
     for (NodeRole role : NodeRole.values()) {
       NodeLayout.nodes(running, role)
-          .ifPresent(
-              before ->
-                  NodeLayout.nodes(spec, role)
-                      .ifPresent(
-                          after -> {
-                            this.<NodeSpec>compareOption(
-                                "number of " + role.word() + " nodes",
-                                before,
-                                after,
-                                NodeSpec::count);
-                            this.<NodeSpec>compareOption(
-                                role.program() + ".layout", before, after, NodeSpec::layout);
-                            this.<NodeSpec>compareOption(
-                                role.program() + ".storage", before, after, NodeSpec::storage);
-                          }));
+          .ifPresent(before ->
+              NodeLayout.nodes(spec, role)
+                  .ifPresent(after -> {
+                    this.<NodeSpec>compareOption(
+                        "number of " + role.word() + " nodes", before, after, NodeSpec::count);
+                    this.<NodeSpec>compareOption(
+                        role.program() + ".layout", before, after, NodeSpec::layout);
+                    this.<NodeSpec>compareOption(
+                        role.program() + ".storage", before, after, NodeSpec::storage);
+                  }));
     }
   }
 
   /** Returns the listeners. One for pods may also be specified with the names of the pods. */
   private static List<ListenerSpec> listeners(ClusterSpec spec, ClusterSpec running) {
     return spec.listeners().stream()
-        .map(
-            listener ->
-                running.listeners().stream()
-                    .filter(
-                        ofPods ->
-                            !ofPods.hasExposure()
-                                && ofPods.name().equals(listener.name())
-                                && ofPods.port().equals(listener.port()))
-                    .filter(
-                        ofPods ->
-                            ListenerNeeds.of(spec).of(listener.name()).orElseThrow()
-                                instanceof ExposureNeeds.GivenAddress)
-                    .findFirst()
-                    .orElse(listener))
+        .map(listener ->
+            running.listeners().stream()
+                .filter(ofPods ->
+                    !ofPods.hasExposure()
+                        && ofPods.name().equals(listener.name())
+                        && ofPods.port().equals(listener.port()))
+                .filter(ofPods ->
+                    ListenerNeeds.of(spec).of(listener.name()).orElseThrow()
+                        instanceof ExposureNeeds.GivenAddress)
+                .findFirst()
+                .orElse(listener))
         .toList();
   }
 

@@ -89,15 +89,14 @@ public final class Takeover {
     stored
         .map(TakeoverState::cluster)
         .filter(name -> !name.equals(spec.name()))
-        .ifPresent(
-            name ->
-                refusals.add(
-                    Finding.of(
-                            "name",
-                            spec.name(),
-                            name + ", the name with which the takeover began",
-                            "keep the name, or call rollBack() first")
-                        .toString()));
+        .ifPresent(name ->
+            refusals.add(
+                Finding.of(
+                        "name",
+                        spec.name(),
+                        name + ", the name with which the takeover began",
+                        "keep the name, or call rollBack() first")
+                    .toString()));
     return refusals;
   }
 
@@ -207,14 +206,13 @@ public final class Takeover {
     ClusterSpec deployed =
         new StateReader(target)
             .spec(new ClusterRef(state.cluster(), foreign.spec().namespaces().kafka()))
-            .orElseThrow(
-                () ->
-                    new ApplyException(
-                        FailureCode.NOT_FOUND,
-                        "Cluster '"
-                            + state.cluster()
-                            + "': the takeover can't be finished, because the stored specification is missing."
-                            + "\n  fix: call takeOver(...) again, or rollBack()"));
+            .orElseThrow(() ->
+                new ApplyException(
+                    FailureCode.NOT_FOUND,
+                    "Cluster '"
+                        + state.cluster()
+                        + "': the takeover can't be finished, because the stored specification is missing."
+                        + "\n  fix: call takeOver(...) again, or rollBack()"));
     if (state.holdsProtocol() && stored.orElseThrow().phase() != TakeoverState.Phase.FINISHING) {
       // The brokers restart with the new protocol.
       List<String> brokers =

@@ -57,11 +57,10 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
             .protocol()
             .flatMap(BrokerProtocol::of)
             .filter(running -> !BrokerProtocol.of(spec.kafka()).equals(Optional.of(running)))
-            .map(
-                running ->
-                    spec.toBuilder()
-                        .kafka(kafka -> kafka.setting(BrokerProtocol.SETTING, running.toString()))
-                        .build())
+            .map(running ->
+                spec.toBuilder()
+                    .kafka(kafka -> kafka.setting(BrokerProtocol.SETTING, running.toString()))
+                    .build())
             .orElse(spec);
     return new TakeoverPlan(
         foreign,
@@ -103,11 +102,10 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
             "release " + foreign.release(),
             foreign.objects().stream()
                 .filter(object -> successor(object).isPresent())
-                .map(
-                    object ->
-                        object instanceof StatefulSet
-                            ? ChangeItem.of(Action.REMOVE, object, ChangeReason.ORPHANED.of())
-                            : ChangeItem.of(Action.PATCH, object, ChangeReason.LABELED.of()))
+                .map(object ->
+                    object instanceof StatefulSet
+                        ? ChangeItem.of(Action.REMOVE, object, ChangeReason.ORPHANED.of())
+                        : ChangeItem.of(Action.PATCH, object, ChangeReason.LABELED.of()))
                 .toList()));
     steps.add(objects(Step.Kind.SERVICES, object -> object instanceof Service));
     steps.add(
@@ -135,12 +133,11 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
 
   private List<ChangeItem> restarts(WorkloadPlan nodes) {
     return nodes.nodes().stream()
-        .map(
-            node ->
-                ChangeItem.of(
-                    Action.RESTART,
-                    ChangeSubject.node(plan(), nodes.role(), node.name()),
-                    ChangeReason.OTHER_IMAGE.of(nodes.image())))
+        .map(node ->
+            ChangeItem.of(
+                Action.RESTART,
+                ChangeSubject.node(plan(), nodes.role(), node.name()),
+                ChangeReason.OTHER_IMAGE.of(nodes.image())))
         .toList();
   }
 
@@ -174,15 +171,13 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
         "",
         rendered.manifests().objects().stream()
             .filter(which)
-            .map(
-                object ->
-                    replaces(object) && !(object instanceof StatefulSet)
-                        ? ChangeItem.of(Action.PATCH, object, ChangeReason.NOT_APPLIED.of())
-                        : ChangeItem.of(
-                            Action.CREATE,
-                            object,
-                            (replaces(object) ? ChangeReason.ADOPTS_PODS : ChangeReason.MISSING)
-                                .of()))
+            .map(object ->
+                replaces(object) && !(object instanceof StatefulSet)
+                    ? ChangeItem.of(Action.PATCH, object, ChangeReason.NOT_APPLIED.of())
+                    : ChangeItem.of(
+                        Action.CREATE,
+                        object,
+                        (replaces(object) ? ChangeReason.ADOPTS_PODS : ChangeReason.MISSING).of()))
             .toList());
   }
 

@@ -86,14 +86,12 @@ record TakeoverRollback(TargetContext target, TakeoverState state, ProgressTrack
     // Without a stored specification, no pod was replaced.
     new StateReader(target)
         .spec(new ClusterRef(state.cluster(), state.foreign().spec().namespaces().kafka()))
-        .ifPresent(
-            deployed -> {
-              ClusterPlan plan = Planner.adopt(deployed, state.foreign().facts());
-              try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-                plan.workloads()
-                    .forEach(new RollbackRestart(target.writer(), access, tracker)::run);
-              }
-            });
+        .ifPresent(deployed -> {
+          ClusterPlan plan = Planner.adopt(deployed, state.foreign().facts());
+          try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
+            plan.workloads().forEach(new RollbackRestart(target.writer(), access, tracker)::run);
+          }
+        });
   }
 
   private void restore(HasMetadata before) {
@@ -136,21 +134,20 @@ record TakeoverRollback(TargetContext target, TakeoverState state, ProgressTrack
     }
     own.light().filter(object -> !Ownership.isCopy(object)).forEach(target.writer()::delete);
     Stream.concat(own.all(Pod.class), own.all(PersistentVolumeClaim.class))
-        .forEach(
-            object ->
-                ObjectEdits.merge(
-                    target.writer(),
-                    object,
+        .forEach(object ->
+            ObjectEdits.merge(
+                target.writer(),
+                object,
+                Map.of(
+                    "metadata",
                     Map.of(
-                        "metadata",
-                        Map.of(
-                            "labels",
-                                ObjectEdits.without(
-                                    object.getMetadata().getLabels(),
-                                    key -> key.startsWith(ObjectEdits.OWN_KEYS)),
-                            "annotations",
-                                ObjectEdits.without(
-                                    object.getMetadata().getAnnotations(),
-                                    key -> key.startsWith(ObjectEdits.OWN_KEYS))))));
+                        "labels",
+                            ObjectEdits.without(
+                                object.getMetadata().getLabels(),
+                                key -> key.startsWith(ObjectEdits.OWN_KEYS)),
+                        "annotations",
+                            ObjectEdits.without(
+                                object.getMetadata().getAnnotations(),
+                                key -> key.startsWith(ObjectEdits.OWN_KEYS))))));
   }
 }

@@ -175,15 +175,14 @@ public final class Field {
 
   public Optional<Integer> number(int min) {
     return text()
-        .map(
-            text -> {
-              require(
-                  text.matches("\\d{1,10}")
-                      && Long.parseLong(text) >= min
-                      && Long.parseLong(text) <= Integer.MAX_VALUE,
-                  "a whole number, at least " + min);
-              return Integer.valueOf(text);
-            });
+        .map(text -> {
+          require(
+              text.matches("\\d{1,10}")
+                  && Long.parseLong(text) >= min
+                  && Long.parseLong(text) <= Integer.MAX_VALUE,
+              "a whole number, at least " + min);
+          return Integer.valueOf(text);
+        });
   }
 
   /** Runs code that builds a part of the specification, and adds the place to its refusal. */
@@ -235,10 +234,8 @@ public final class Field {
     List<Omission> all = new ArrayList<>(document.omissions.values());
     get("spec")
         .unread()
-        .forEach(
-            field ->
-                all.add(
-                    new Omission(field, "this field is not copied to the specification", true)));
+        .forEach(field ->
+            all.add(new Omission(field, "this field is not copied to the specification", true)));
     return all;
   }
 

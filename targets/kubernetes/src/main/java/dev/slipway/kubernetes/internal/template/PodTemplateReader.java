@@ -52,13 +52,12 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
   /** Returns a quantity with so many further digits; empty if it is zero, which means none. */
   private static Optional<Long> amount(Field quantity, int digits) {
     return quantity
-        .as(
-            text -> {
-              if (!text.matches("[.\\d]{1,20}([KMGTPE]i|[mkMGTPE]|[eE][-+]?\\d{1,2})?")) {
-                throw quantity.invalid("a quantity, such as 2Gi or 500m");
-              }
-              return new Quantity(text).getNumericalAmount().movePointRight(digits).longValue();
-            })
+        .as(text -> {
+          if (!text.matches("[.\\d]{1,20}([KMGTPE]i|[mkMGTPE]|[eE][-+]?\\d{1,2})?")) {
+            throw quantity.invalid("a quantity, such as 2Gi or 500m");
+          }
+          return new Quantity(text).getNumericalAmount().movePointRight(digits).longValue();
+        })
         .filter(amount -> amount > 0);
   }
 
@@ -134,17 +133,16 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
         .stream()
         .filter(source -> source.getValue().exists())
         .findAny()
-        .map(
-            source -> {
-              Stream.of(volume.get("name"), mount.get("name")).forEach(Field::skip);
-              Stream.of(volume.get("persistentVolumeClaim", "readOnly"), mount.get("readOnly"))
-                  .forEach(field -> field.consume("true"));
-              return new MountSpec(
-                  mount.get("mountPath").required(),
-                  source.getKey(),
-                  source.getValue().required(),
-                  false);
-            });
+        .map(source -> {
+          Stream.of(volume.get("name"), mount.get("name")).forEach(Field::skip);
+          Stream.of(volume.get("persistentVolumeClaim", "readOnly"), mount.get("readOnly"))
+              .forEach(field -> field.consume("true"));
+          return new MountSpec(
+              mount.get("mountPath").required(),
+              source.getKey(),
+              source.getValue().required(),
+              false);
+        });
   }
 
   /** Reads the rules by which the pods are scheduled. */
@@ -163,18 +161,16 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
     for (Field expression :
         terms.size() == 1 ? terms.get(0).get("matchExpressions").items() : List.<Field>of()) {
       requirement(expression)
-          .ifPresent(
-              requirement -> {
-                expression.skip();
-                boolean isLabel =
-                    requirement.operator() == NodeRequirement.Operator.IN
-                        && requirement.values().size() == 1;
-                if (!isLabel
-                    || selector.putIfAbsent(requirement.key(), requirement.values().get(0))
-                        != null) {
-                  builder.nodeAffinity(requirement);
-                }
-              });
+          .ifPresent(requirement -> {
+            expression.skip();
+            boolean isLabel =
+                requirement.operator() == NodeRequirement.Operator.IN
+                    && requirement.values().size() == 1;
+            if (!isLabel
+                || selector.putIfAbsent(requirement.key(), requirement.values().get(0)) != null) {
+              builder.nodeAffinity(requirement);
+            }
+          });
     }
     selector.forEach(builder::nodeSelector);
     for (Field toleration : pod.get("tolerations").items()) {
@@ -214,12 +210,9 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
     return Stream.of(NodeRequirement.Operator.values())
         .filter(operator -> expression.get("operator").is(NodeSelection.word(operator)))
         .findAny()
-        .map(
-            operator ->
-                expression.guarded(
-                    () ->
-                        new NodeRequirement(
-                            expression.get("key").peek().orElse(""), operator, values)));
+        .map(operator ->
+            expression.guarded(() ->
+                new NodeRequirement(expression.get("key").peek().orElse(""), operator, values)));
   }
 
   /** Returns the rule between these pods. One for zones also keeps them on different hosts. */
@@ -266,14 +259,11 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
         && selector.get("matchLabels").entries().entrySet().stream()
             .allMatch(label -> label.getValue().is(labels.getOrDefault(label.getKey(), "")))
         && selector.get("matchExpressions").items().stream()
-            .allMatch(
-                expression ->
-                    requirement(expression)
-                        .filter(
-                            requirement ->
-                                NodeSelection.matches(
-                                    PlacementSpec.builder().nodeAffinity(requirement).build(),
-                                    labels))
-                        .isPresent());
+            .allMatch(expression ->
+                requirement(expression)
+                    .filter(requirement ->
+                        NodeSelection.matches(
+                            PlacementSpec.builder().nodeAffinity(requirement).build(), labels))
+                    .isPresent());
   }
 }

@@ -76,12 +76,11 @@ public record PodTemplates(PlacementSpec placement, Map<String, String> selector
           .addNewNodeSelectorTerm()
           .withMatchExpressions(
               conditions.stream()
-                  .map(
-                      condition ->
-                          new NodeSelectorRequirement(
-                              condition.key(),
-                              NodeSelection.word(condition.operator()),
-                              condition.values()))
+                  .map(condition ->
+                      new NodeSelectorRequirement(
+                          condition.key(),
+                          NodeSelection.word(condition.operator()),
+                          condition.values()))
                   .toList())
           .endNodeSelectorTerm()
           .endRequiredDuringSchedulingIgnoredDuringExecution()
@@ -104,29 +103,27 @@ public record PodTemplates(PlacementSpec placement, Map<String, String> selector
    */
   public List<TopologySpreadConstraint> spread(boolean hasMinDomains) {
     return placement.spread().stream()
-        .map(
-            spread ->
-                new TopologySpreadConstraintBuilder()
-                    .withMaxSkew(1)
-                    .withTopologyKey(spread.topologyKey())
-                    .withWhenUnsatisfiable("DoNotSchedule")
-                    .withLabelSelector(pods())
-                    .withMinDomains(
-                        hasMinDomains && spread.minDomains() > 1 ? spread.minDomains() : null)
-                    .build())
+        .map(spread ->
+            new TopologySpreadConstraintBuilder()
+                .withMaxSkew(1)
+                .withTopologyKey(spread.topologyKey())
+                .withWhenUnsatisfiable("DoNotSchedule")
+                .withLabelSelector(pods())
+                .withMinDomains(
+                    hasMinDomains && spread.minDomains() > 1 ? spread.minDomains() : null)
+                .build())
         .toList();
   }
 
   public List<Toleration> tolerations() {
     return placement.tolerations().stream()
-        .map(
-            toleration ->
-                new TolerationBuilder()
-                    .withKey(toleration.key())
-                    .withOperator(toleration.value().isPresent() ? "Equal" : "Exists")
-                    .withValue(toleration.value().orElse(null))
-                    .withEffect(toleration.effect().orElse(null))
-                    .build())
+        .map(toleration ->
+            new TolerationBuilder()
+                .withKey(toleration.key())
+                .withOperator(toleration.value().isPresent() ? "Equal" : "Exists")
+                .withValue(toleration.value().orElse(null))
+                .withEffect(toleration.effect().orElse(null))
+                .build())
         .toList();
   }
 

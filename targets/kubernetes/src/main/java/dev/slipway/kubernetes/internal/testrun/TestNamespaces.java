@@ -190,13 +190,12 @@ public final class TestNamespaces {
       client
           .namespaces()
           .withName(namespace)
-          .edit(
-              marked ->
-                  new NamespaceBuilder(marked)
-                      .editMetadata()
-                      .removeFromLabels(RUN)
-                      .endMetadata()
-                      .build());
+          .edit(marked ->
+              new NamespaceBuilder(marked)
+                  .editMetadata()
+                  .removeFromLabels(RUN)
+                  .endMetadata()
+                  .build());
     }
   }
 

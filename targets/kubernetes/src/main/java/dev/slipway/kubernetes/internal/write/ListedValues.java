@@ -22,9 +22,8 @@ public final class ListedValues implements Acceptance {
 
   /** Creates the acceptance of some changes, whose risks have these causes. */
   public ListedValues(Collection<Delta> deltas, Map<RiskCode, List<Delta>> causes) {
-    causes.forEach(
-        (code, own) ->
-            own.forEach(delta -> risks.computeIfAbsent(delta, first -> new HashSet<>()).add(code)));
+    causes.forEach((code, own) ->
+        own.forEach(delta -> risks.computeIfAbsent(delta, first -> new HashSet<>()).add(code)));
     this.listed = deltas.stream().collect(Collectors.groupingBy(ValueKey::of));
   }
 

@@ -61,12 +61,11 @@ public final class RequestedValues {
   public boolean has(Delta change) {
     String present = change.before().orElse("");
     return SettingKey.of(change)
-        .filter(
-            key ->
-                changes(key)
-                    || unfinished.contains(replacement(key, present))
-                    || (change.after().isEmpty() && isFormerDefault(key.ofBrokers(), present))
-                    || isPending.test(change))
+        .filter(key ->
+            changes(key)
+                || unfinished.contains(replacement(key, present))
+                || (change.after().isEmpty() && isFormerDefault(key.ofBrokers(), present))
+                || isPending.test(change))
         .isPresent();
   }
 
@@ -113,16 +112,14 @@ public final class RequestedValues {
     }
     stored
         .get()
-        .ifPresent(
-            former ->
-                Stream.concat(former.keys().stream(), given.keys().stream())
-                    .filter(this::changes)
-                    .forEach(key -> replaced.add(Map.entry(key, former.effective(key)))));
-    listed.forEach(
-        change ->
-            SettingKey.of(change)
-                .flatMap(key -> change.before().map(value -> Map.entry(key, value)))
-                .ifPresent(replaced::add));
+        .ifPresent(former ->
+            Stream.concat(former.keys().stream(), given.keys().stream())
+                .filter(this::changes)
+                .forEach(key -> replaced.add(Map.entry(key, former.effective(key)))));
+    listed.forEach(change ->
+        SettingKey.of(change)
+            .flatMap(key -> change.before().map(value -> Map.entry(key, value)))
+            .ifPresent(replaced::add));
     Set<SettingKey> done =
         made.stream().flatMap(change -> SettingKey.of(change).stream()).collect(Collectors.toSet());
     Set<UnappliedChange> unapplied = new HashSet<>(removedDenials());
@@ -143,10 +140,9 @@ public final class RequestedValues {
             stored.get().stream()
                 .flatMap(former -> former.denials().stream())
                 .map(UnappliedChange.Denial::new))
-        .filter(
-            change ->
-                change instanceof UnappliedChange.Denial denial
-                    && !given.denials().contains(denial.digest()))
+        .filter(change ->
+            change instanceof UnappliedChange.Denial denial
+                && !given.denials().contains(denial.digest()))
         .collect(Collectors.toSet());
   }
 }

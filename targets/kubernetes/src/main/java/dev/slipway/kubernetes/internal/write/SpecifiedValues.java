@@ -38,10 +38,9 @@ public final class SpecifiedValues {
           new SettingKey("", name), Retentions.inherited(name, plan.spec().kafka().settings()));
       for (TopicPlan topic : plan.topics()) {
         Optional.ofNullable(topic.settings().get(name))
-            .ifPresent(
-                value ->
-                    settings.put(
-                        new SettingKey(topic.name(), name), SettingValues.canonical(name, value)));
+            .ifPresent(value ->
+                settings.put(
+                    new SettingKey(topic.name(), name), SettingValues.canonical(name, value)));
       }
     }
     return new SpecifiedValues(
@@ -78,10 +77,8 @@ public final class SpecifiedValues {
   /** Returns the defaults that differ from those of Kafka, as settings of brokers. */
   public Map<String, String> ofBrokers() {
     return Retentions.OF_TOPICS.stream()
-        .filter(
-            name ->
-                !effective(new SettingKey("", name))
-                    .equals(NONE.effective(new SettingKey("", name))))
+        .filter(name ->
+            !effective(new SettingKey("", name)).equals(NONE.effective(new SettingKey("", name))))
         .collect(
             Collectors.toMap(Retentions::ofBrokers, name -> effective(new SettingKey("", name))));
   }

@@ -45,11 +45,10 @@ public record TerminatingClaim(PersistentVolumeClaim claim, Pod pod) {
     return claims.stream()
         .filter(TerminatingClaim::losesVolume)
         .sorted(Comparator.comparing(claim -> claim.getMetadata().getName()))
-        .flatMap(
-            claim ->
-                pods.stream()
-                    .filter(pod -> keeps(pod, claim))
-                    .map(pod -> new TerminatingClaim(claim, pod)))
+        .flatMap(claim ->
+            pods.stream()
+                .filter(pod -> keeps(pod, claim))
+                .map(pod -> new TerminatingClaim(claim, pod)))
         .toList();
   }
 
@@ -176,10 +175,9 @@ public record TerminatingClaim(PersistentVolumeClaim claim, Pod pod) {
   private Optional<Quantity> requestedSize() {
     return Optional.ofNullable(claim.getStatus())
         .map(status -> status.getCapacity().get("storage"))
-        .flatMap(
-            present ->
-                Optional.ofNullable(claim.getSpec().getResources().getRequests().get("storage"))
-                    .filter(requested -> requested.compareTo(present) > 0));
+        .flatMap(present ->
+            Optional.ofNullable(claim.getSpec().getResources().getRequests().get("storage"))
+                .filter(requested -> requested.compareTo(present) > 0));
   }
 
   private static String operation(String name, String field, String value) {
@@ -197,11 +195,10 @@ public record TerminatingClaim(PersistentVolumeClaim claim, Pod pod) {
   /** Returns a JSON string that a shell reads unchanged between single quotes. */
   private static String json(String text) {
     return text.chars()
-        .mapToObj(
-            character ->
-                character < ' ' || character > '~' || "\"'\\".indexOf(character) >= 0
-                    ? "\\u%04x".formatted(character)
-                    : Character.toString(character))
+        .mapToObj(character ->
+            character < ' ' || character > '~' || "\"'\\".indexOf(character) >= 0
+                ? "\\u%04x".formatted(character)
+                : Character.toString(character))
         .collect(Collectors.joining("", "\"", "\""));
   }
 

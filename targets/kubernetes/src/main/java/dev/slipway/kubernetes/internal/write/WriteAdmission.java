@@ -142,10 +142,9 @@ public final class WriteAdmission implements KafkaAdmission {
     requireAccepted(
         Stream.concat(
                 KafkaEffects.of(write).stream()
-                    .filter(
-                        effect ->
-                            !(effect instanceof Effect.Value value
-                                && log.restoresDefault(value.delta()))),
+                    .filter(effect ->
+                        !(effect instanceof Effect.Value value
+                            && log.restoresDefault(value.delta()))),
                 write.deltas().stream()
                     .filter(handChanges()::restores)
                     .map(acl -> new Effect.Value(acl, Set.of(RiskCode.RESTORED_ACLS))))

@@ -55,10 +55,9 @@ public final class WriteLog {
     write.effective().stream().filter(Retentions::deletesRecords).forEach(deletingRecords::add);
     write.deltas().stream()
         .filter(delta -> delta.before().isPresent() && delta.before().equals(delta.after()))
-        .forEach(
-            delta ->
-                unchanged.add(
-                    Delta.of(delta.subject(), delta.path(), delta.before().orElse(null), null)));
+        .forEach(delta ->
+            unchanged.add(
+                Delta.of(delta.subject(), delta.path(), delta.before().orElse(null), null)));
     switch (write.kind()) {
       case VALUES -> write.deltas().forEach(this::add);
       case FEATURES -> add("raise", "feature versions");

@@ -44,10 +44,8 @@ class ForwardingTimeoutTest {
                     ports::lastError)) {
       Until.met(() -> ports.lastError().filter(error -> error.contains("404")).isPresent());
 
-      assertThatThrownBy(
-              () ->
-                  admin.changeAll(
-                      Map.of("log.retention.ms", Optional.empty()), Duration.ofMillis(100)))
+      assertThatThrownBy(() ->
+              admin.changeAll(Map.of("log.retention.ms", Optional.empty()), Duration.ofMillis(100)))
           .isInstanceOf(BrokersUnavailableException.class)
           .hasMessageContaining(
               "last error: port-forward to port 9092 of pod kafka-0: no such pod (404)");

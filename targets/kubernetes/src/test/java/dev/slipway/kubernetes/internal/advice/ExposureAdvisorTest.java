@@ -143,7 +143,8 @@ class ExposureAdvisorTest {
               nodePortPerBroker()      not here   brokers would advertise addresses of Kubernetes nodes, which this account may not list
                                                   fix: set host(...), or grant 'list' of nodes
               no exposure              not here   this account may not forward ports in namespace orders
-                                                  fix: grant 'get' and 'create' of pods/portforward, which every deployment needs""");
+                                                  fix: grant 'get' and 'create' of pods/portforward, which every deployment needs\
+            """);
   }
 
   @ParameterizedTest
@@ -246,14 +247,13 @@ class ExposureAdvisorTest {
     environment.nodes =
         Visible.there(
             IntStream.rangeClosed(1, 3)
-                .mapToObj(
-                    i ->
-                        new MachineFacts(
-                            "n" + i,
-                            Map.of(
-                                NodeAddressType.EXTERNAL_IP, List.of("192.0.2." + i),
-                                NodeAddressType.INTERNAL_IP, List.of("10.0.0." + i)),
-                            MachineFacts.State.READY))
+                .mapToObj(i ->
+                    new MachineFacts(
+                        "n" + i,
+                        Map.of(
+                            NodeAddressType.EXTERNAL_IP, List.of("192.0.2." + i),
+                            NodeAddressType.INTERNAL_IP, List.of("10.0.0." + i)),
+                        MachineFacts.State.READY))
                 .toList());
     environment.reachableAddresses = Set.of("192.0.2.1");
 

@@ -14,14 +14,13 @@ class QuorumProbeTest {
   void reachesZooKeeperBehindSidecarThatInspectsFiveBytes() throws Exception {
     try (ServerSocket sidecar = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
       FutureTask<String> received =
-          new FutureTask<>(
-              () -> {
-                try (Socket client = sidecar.accept()) {
-                  byte[] first = client.getInputStream().readNBytes(5);
-                  client.getOutputStream().write('Z');
-                  return new String(first, StandardCharsets.US_ASCII);
-                }
-              });
+          new FutureTask<>(() -> {
+            try (Socket client = sidecar.accept()) {
+              byte[] first = client.getInputStream().readNBytes(5);
+              client.getOutputStream().write('Z');
+              return new String(first, StandardCharsets.US_ASCII);
+            }
+          });
       new Thread(received, "sidecar").start();
 
       assertThat(QuorumProbe.responds("localhost:" + sidecar.getLocalPort(), true, -1)).isTrue();

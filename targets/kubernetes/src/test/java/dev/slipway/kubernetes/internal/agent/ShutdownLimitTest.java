@@ -27,21 +27,19 @@ class ShutdownLimitTest {
   void endsOnlyWaitsForOtherNodes(String methods, int grace, int expected) {
     StackTraceElement[] stack =
         Stream.of(("jdk.internal.misc.Unsafe.park " + methods).split(" "))
-            .map(
-                name ->
-                    new StackTraceElement(
-                        name.substring(0, name.lastIndexOf('.')),
-                        name.substring(name.lastIndexOf('.') + 1),
-                        null,
-                        0))
+            .map(name ->
+                new StackTraceElement(
+                    name.substring(0, name.lastIndexOf('.')),
+                    name.substring(name.lastIndexOf('.') + 1),
+                    null,
+                    0))
             .toArray(StackTraceElement[]::new);
 
     assertThat(
             Stream.iterate(0, second -> second <= grace, second -> second + 1)
-                .filter(
-                    second ->
-                        ShutdownLimit.isOverdue(
-                            stack, Duration.ofSeconds(second), Duration.ofSeconds(grace)))
+                .filter(second ->
+                    ShutdownLimit.isOverdue(
+                        stack, Duration.ofSeconds(second), Duration.ofSeconds(grace)))
                 .findFirst()
                 .orElse(-1))
         .isEqualTo(expected);

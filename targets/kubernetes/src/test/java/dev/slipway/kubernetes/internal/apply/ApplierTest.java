@@ -105,7 +105,8 @@ class ApplierTest {
             """
             nothing was changed
               - namespace missing does not exist, but inExistingNamespace(...) requires it.
-                fix: create the namespace, or use inNamespace(...), which creates it""");
+                fix: create the namespace, or use inNamespace(...), which creates it\
+            """);
   }
 
   @Test

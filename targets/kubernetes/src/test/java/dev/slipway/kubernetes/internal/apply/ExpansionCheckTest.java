@@ -25,11 +25,10 @@ class ExpansionCheckTest {
     PersistentVolumeClaim claim = claim("orders-broker-0", running(combined(1)));
 
     assertThat(
-            refusal(
-                    () ->
-                        ExpansionCheck.requireAccepted(
-                            "orders",
-                            Map.of(claim, new KubernetesClientException(message, status, null))))
+            refusal(() ->
+                    ExpansionCheck.requireAccepted(
+                        "orders",
+                        Map.of(claim, new KubernetesClientException(message, status, null))))
                 .split(":", -1)[0])
         .isEqualTo(code);
   }

@@ -105,12 +105,11 @@ class VolumeExpansionTest {
     return ClusterSpec.builder()
         .name("growing")
         .zookeeper(zookeeper -> zookeeper.servers(1))
-        .kafka(
-            kafka ->
-                kafka
-                    .brokers(1)
-                    .storage(StorageSpec.persistent(size))
-                    .pod(pod -> pod.annotation("example.com/of-" + number, "")))
+        .kafka(kafka ->
+            kafka
+                .brokers(1)
+                .storage(StorageSpec.persistent(size))
+                .pod(pod -> pod.annotation("example.com/of-" + number, "")))
         .build();
   }
 

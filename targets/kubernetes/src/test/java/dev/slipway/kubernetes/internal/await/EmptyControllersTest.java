@@ -37,15 +37,14 @@ class EmptyControllersTest {
   @Test
   void recommendsReadmissionOfEmptyMajority() {
     assertThat(loss(Set.of(ZERO, TWO), ZERO))
-        .hasValueSatisfying(
-            loss -> {
-              assertThat(loss.nodes()).containsExactly(ZERO, TWO);
-              assertThat(loss.consequence()).endsWith("the metadata is on " + ONE);
-              assertThat(loss.fix())
-                  .contains("kubectl exec -n orders " + TWO + " -- ")
-                  .contains("directory.id=of-10002/ ")
-                  .doesNotContain(ZERO);
-            });
+        .hasValueSatisfying(loss -> {
+          assertThat(loss.nodes()).containsExactly(ZERO, TWO);
+          assertThat(loss.consequence()).endsWith("the metadata is on " + ONE);
+          assertThat(loss.fix())
+              .contains("kubectl exec -n orders " + TWO + " -- ")
+              .contains("directory.id=of-10002/ ")
+              .doesNotContain(ZERO);
+        });
   }
 
   @Test

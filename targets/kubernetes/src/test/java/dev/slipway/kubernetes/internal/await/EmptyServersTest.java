@@ -31,27 +31,25 @@ class EmptyServersTest {
   @Test
   void recommendsSkippingValidationForEmptyMajority() {
     assertThat(loss(3, StorageSpec.ephemeral(), Set.of(), Set.of(ZERO, TWO)))
-        .hasValueSatisfying(
-            loss -> {
-              assertThat(loss.nodes()).containsExactly(ZERO, TWO);
-              assertThat(loss.consequence()).endsWith("the data is on " + ONE);
-              assertThat(loss.fix())
-                  .contains(
-                      "kubectl exec -n orders "
-                          + ZERO
-                          + " -- bash -c 'rm -f /data/zookeeper/version-2/*Epoch; touch"
-                          + " /data/zookeeper/initialize; kill 1'")
-                  .doesNotContain(TWO);
-            });
+        .hasValueSatisfying(loss -> {
+          assertThat(loss.nodes()).containsExactly(ZERO, TWO);
+          assertThat(loss.consequence()).endsWith("the data is on " + ONE);
+          assertThat(loss.fix())
+              .contains(
+                  "kubectl exec -n orders "
+                      + ZERO
+                      + " -- bash -c 'rm -f /data/zookeeper/version-2/*Epoch; touch"
+                      + " /data/zookeeper/initialize; kill 1'")
+              .doesNotContain(TWO);
+        });
   }
 
   @Test
   void recommendsBackupOrDeletionWithoutAnyData() {
     assertThat(loss(1, StorageSpec.ephemeral(), Set.of(), Set.of(ZERO)))
-        .hasValueSatisfying(
-            loss ->
-                assertThat(loss.fix())
-                    .containsSubsequence("records will be lost", "delete the cluster"));
+        .hasValueSatisfying(loss ->
+            assertThat(loss.fix())
+                .containsSubsequence("records will be lost", "delete the cluster"));
     assertThat(loss(1, StorageSpec.persistent("1Gi"), Set.of(), Set.of(ZERO)))
         .hasValueSatisfying(loss -> assertThat(loss.fix()).startsWith("restore a backup"));
   }

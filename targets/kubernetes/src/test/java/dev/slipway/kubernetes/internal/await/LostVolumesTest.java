@@ -43,28 +43,25 @@ class LostVolumesTest {
   void explainsReplicationAfterLossOfMinority() {
     assertThat(losses(WITH_ZOOKEEPER, "orders-zookeeper-2", "orders-broker-0"))
         .hasSize(2)
-        .allSatisfy(
-            loss -> {
-              assertThat(loss.consequence()).startsWith("these nodes start empty and replicate");
-              assertThat(loss.fix())
-                  .contains("pvc/data-%1$s pod/%1$s".formatted(loss.nodes().get(0)));
-            });
+        .allSatisfy(loss -> {
+          assertThat(loss.consequence()).startsWith("these nodes start empty and replicate");
+          assertThat(loss.fix()).contains("pvc/data-%1$s pod/%1$s".formatted(loss.nodes().get(0)));
+        });
   }
 
   @Test
   void recommendsSkippingValidationAfterLossOfMajority() {
     assertThat(losses(WITH_ZOOKEEPER, "orders-zookeeper-0", "orders-zookeeper-2"))
         .singleElement()
-        .satisfies(
-            loss -> {
-              assertThat(loss.consequence()).startsWith("no topics are created");
-              assertThat(loss.fix())
-                  .startsWith("keep the other nodes running")
-                  .endsWith(
-                      "once the new pods run, run kubectl exec -n orders orders-zookeeper-0 -- bash -c 'rm -f"
-                          + " /data/zookeeper/version-2/*Epoch; touch"
-                          + " /data/zookeeper/initialize; kill 1'");
-            });
+        .satisfies(loss -> {
+          assertThat(loss.consequence()).startsWith("no topics are created");
+          assertThat(loss.fix())
+              .startsWith("keep the other nodes running")
+              .endsWith(
+                  "once the new pods run, run kubectl exec -n orders orders-zookeeper-0 -- bash -c 'rm -f"
+                      + " /data/zookeeper/version-2/*Epoch; touch"
+                      + " /data/zookeeper/initialize; kill 1'");
+        });
   }
 
   @Test

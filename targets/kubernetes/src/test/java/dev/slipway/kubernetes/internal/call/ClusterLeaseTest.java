@@ -92,14 +92,13 @@ class ClusterLeaseTest {
                     .leases()
                     .inNamespace("default")
                     .withName("alive-slipway")
-                    .edit(
-                        lease ->
-                            new LeaseBuilder(lease)
-                                .editSpec()
-                                .withLeaseDurationSeconds(60)
-                                .withRenewTime(lease.getSpec().getRenewTime().plusSeconds(5))
-                                .endSpec()
-                                .build()));
+                    .edit(lease ->
+                        new LeaseBuilder(lease)
+                            .editSpec()
+                            .withLeaseDurationSeconds(60)
+                            .withRenewTime(lease.getSpec().getRenewTime().plusSeconds(5))
+                            .endSpec()
+                            .build()));
 
     assertThatThrownBy(() -> other.awaitOthers(renewing))
         .isInstanceOf(ApplyException.class)
@@ -137,13 +136,10 @@ class ClusterLeaseTest {
     try (ClusterLease holder = lease("queue", Call.UPDATE)) {
       holder.takeInTurn(shortTracker());
       try (ClusterLease waiting = lease("queue", Call.UPDATE)) {
-        assertThatThrownBy(
-                () ->
-                    waiting.takeInTurn(
-                        new ProgressTracker(
-                            ClusterRef.NONE,
-                            Deadline.exact(Duration.ofMillis(200)),
-                            progress -> {})))
+        assertThatThrownBy(() ->
+                waiting.takeInTurn(
+                    new ProgressTracker(
+                        ClusterRef.NONE, Deadline.exact(Duration.ofMillis(200)), progress -> {})))
             .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE));
         assertThat(
                 LeaseQueue.of(
@@ -238,13 +234,12 @@ class ClusterLeaseTest {
           .leases()
           .inNamespace("default")
           .withName("answer-slipway")
-          .edit(
-              held ->
-                  new LeaseBuilder(held)
-                      .editSpec()
-                      .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
-                      .endSpec()
-                      .build());
+          .edit(held ->
+              new LeaseBuilder(held)
+                  .editSpec()
+                  .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
+                  .endSpec()
+                  .build());
 
       one.recordSteps(List.of("apply objects"));
       one.recordSteps(List.of("apply objects"));
@@ -263,9 +258,8 @@ class ClusterLeaseTest {
           .leases()
           .inNamespace("default")
           .withName("killed-slipway")
-          .edit(
-              held ->
-                  new LeaseBuilder(held).editSpec().withLeaseDurationSeconds(1).endSpec().build());
+          .edit(held ->
+              new LeaseBuilder(held).editSpec().withLeaseDurationSeconds(1).endSpec().build());
 
       ClusterLease next = lease("killed", "deploy");
       next.awaitOthers(longTracker());

@@ -48,14 +48,13 @@ class RequestedChangesTest {
               topic -> topic.replicas(2).setting("segment.ms", "9").setting("retention.ms", "9"))
           .editTopic("orders", topic -> topic.replicas(2))
           .toBuilder()
-          .security(
-              all ->
-                  all.user(
-                          "ann",
-                          ann ->
-                              ann.consume("audit")
-                                  .acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ)))
-                      .user("bob", bob -> bob.consume("audit")))
+          .security(all ->
+              all.user(
+                      "ann",
+                      ann ->
+                          ann.consume("audit")
+                              .acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ)))
+                  .user("bob", bob -> bob.consume("audit")))
           .build();
   private static final ClusterPlan DEPLOYED = plan(SPEC);
   private static final ClusterSpec EDITED =
@@ -191,12 +190,11 @@ class RequestedChangesTest {
                 RequestedChanges.of(
                     Optional.empty(), DEPLOYED, StateValues.NONE, UndoneChanges.NONE, false),
                 to(EDITED).afterLossOfMetadata()))
-        .allSatisfy(
-            request -> {
-              assertThat(requested(request)).isEqualTo(CHANGES);
-              assertThat(request.digests()).containsOnly("all");
-              assertThat(hasSteps(request, RiskCode.NEW_CA)).isTrue();
-            });
+        .allSatisfy(request -> {
+          assertThat(requested(request)).isEqualTo(CHANGES);
+          assertThat(request.digests()).containsOnly("all");
+          assertThat(hasSteps(request, RiskCode.NEW_CA)).isTrue();
+        });
   }
 
   @Test
@@ -241,14 +239,13 @@ class RequestedChangesTest {
             new Entities(Set.of("orders"), Set.of("bob")), List.of(OF_ORDERS, OF_BOB),
             new Entities(Set.of("unknown"), Set.of("ann", "unknown")), List.of(OF_ANN));
 
-    expected.forEach(
-        (some, changes) -> {
-          StateCodec.set(
-              state.object(),
-              StateField.PENDING,
-              PendingUpdate.of(some, some, List.of(), Set.of(), digests));
-          assertThat(requested(between(EDITED, EDITED))).isEqualTo(changes);
-        });
+    expected.forEach((some, changes) -> {
+      StateCodec.set(
+          state.object(),
+          StateField.PENDING,
+          PendingUpdate.of(some, some, List.of(), Set.of(), digests));
+      assertThat(requested(between(EDITED, EDITED))).isEqualTo(changes);
+    });
     assertThat(to(before).digestsOfUpdate(List.of()).apply(new Entities(Set.of(), Set.of("bob"))))
         .contains(ValueDigests.ofPrincipal("bob"));
   }
@@ -317,9 +314,8 @@ class RequestedChangesTest {
     ClusterSpec latest = with(SPEC, kafka -> kafka.version("4.3.1"));
     ClusterSpec tokens =
         latest.toBuilder()
-            .security(
-                all ->
-                    all.user("pod", pod -> pod.serviceAccount(new ServiceAccount("pod", "apps"))))
+            .security(all ->
+                all.user("pod", pod -> pod.serviceAccount(new ServiceAccount("pod", "apps"))))
             .build();
 
     assertThat(codes)
@@ -329,11 +325,10 @@ class RequestedChangesTest {
             List.of(
                 to(with(SPEC, kafka -> kafka.setting("num.io.threads", "8"))),
                 between(latest, tokens)))
-        .allSatisfy(
-            request ->
-                assertThat(codes)
-                    .map(code -> hasSteps(request, code))
-                    .containsExactly(true, true, true, false, false));
+        .allSatisfy(request ->
+            assertThat(codes)
+                .map(code -> hasSteps(request, code))
+                .containsExactly(true, true, true, false, false));
   }
 
   @Test
@@ -360,10 +355,9 @@ class RequestedChangesTest {
                     TestStates.with(StateField.HELD, true),
                     UndoneChanges.NONE,
                     false)))
-        .allMatch(
-            request ->
-                hasSteps(request, RiskCode.FINALIZED_UPGRADE)
-                    && hasSteps(request, RiskCode.FINALIZED_MIGRATION));
+        .allMatch(request ->
+            hasSteps(request, RiskCode.FINALIZED_UPGRADE)
+                && hasSteps(request, RiskCode.FINALIZED_MIGRATION));
     assertThat(
             hasSteps(
                 RequestedChanges.ofEmbedded(DEPLOYED, DEPLOYED, UndoneChanges.NONE),

@@ -108,12 +108,11 @@ class StoredApprovalsTest {
                 Delta.of(AUDIT, "retention.ms", 30, 1),
                 Delta.of(AUDIT, "retention.bytes", 9, 1),
                 Delta.of(new Subject.Topic("orders"), "retention.ms", 9, 1)))
-        .map(
-            delta ->
-                holds(
-                    interrupted("after", DELETES),
-                    List.of(risk(RiskCode.DELETED_RECORDS, delta)),
-                    List.of()))
+        .map(delta ->
+            holds(
+                interrupted("after", DELETES),
+                List.of(risk(RiskCode.DELETED_RECORDS, delta)),
+                List.of()))
         .containsExactly(true, false, false, false);
   }
 

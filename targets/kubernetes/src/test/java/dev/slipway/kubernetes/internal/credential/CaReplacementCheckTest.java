@@ -43,25 +43,22 @@ class CaReplacementCheckTest {
       @Nullable String ofPod, int signing, int trusted, String stored, String code) {
     Pod pod = new PodBuilder().withNewMetadata().withName("orders-broker-0").endMetadata().build();
     Optional.ofNullable(ofPod)
-        .ifPresent(
-            text ->
-                pod.getMetadata().setAnnotations(Map.of(CredentialSecrets.CA_GENERATIONS, text)));
+        .ifPresent(text ->
+            pod.getMetadata().setAnnotations(Map.of(CredentialSecrets.CA_GENERATIONS, text)));
     Map<String, String> files = new HashMap<>();
     for (String generation : stored.split(" ", -1)) {
       Stream.of("cluster", "clients")
-          .forEach(
-              kind ->
-                  files.put(
-                      Credentials.CA_PREFIX + kind + "_" + generation + Credentials.CERTIFICATE,
-                      "key"));
+          .forEach(kind ->
+              files.put(
+                  Credentials.CA_PREFIX + kind + "_" + generation + Credentials.CERTIFICATE,
+                  "key"));
     }
     SecurityPlan next = SecurityPlan.of(plan(spec(signing, trusted))).orElseThrow();
 
     assertThat(
-            refusal(
-                    () ->
-                        CaReplacementCheck.run(
-                            next, ExistingObjects.of(List.of(pod)), new Credentials(files)))
+            refusal(() ->
+                    CaReplacementCheck.run(
+                        next, ExistingObjects.of(List.of(pod)), new Credentials(files)))
                 .split(":", -1)[0])
         .isEqualTo(code);
   }

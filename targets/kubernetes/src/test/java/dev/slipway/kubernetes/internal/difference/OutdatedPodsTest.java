@@ -98,31 +98,24 @@ class OutdatedPodsTest {
             3);
     Map<String, Pod> pods = pods(rendered);
     pods.values()
-        .forEach(
-            pod ->
-                pod.setSpec(
-                    rendered
-                        .set(NodeRole.CONTROLLER)
-                        .orElseThrow()
-                        .getSpec()
-                        .getTemplate()
-                        .getSpec()));
+        .forEach(pod ->
+            pod.setSpec(
+                rendered.set(NodeRole.CONTROLLER).orElseThrow().getSpec().getTemplate().getSpec()));
     pods.computeIfPresent(
         "orders-controller-0",
         (name, pod) -> pod.edit().editSpec().withNodeName("a").endSpec().build());
     ExistingObjects claims =
         ExistingObjects.of(
             Stream.of(0, 1)
-                .map(
-                    ordinal ->
-                        new PersistentVolumeClaimBuilder()
-                            .withNewMetadata()
-                            .withName("data-orders-controller-" + ordinal)
-                            .endMetadata()
-                            .withNewStatus()
-                            .withPhase("Bound")
-                            .endStatus()
-                            .build())
+                .map(ordinal ->
+                    new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withName("data-orders-controller-" + ordinal)
+                        .endMetadata()
+                        .withNewStatus()
+                        .withPhase("Bound")
+                        .endStatus()
+                        .build())
                 .toList());
 
     assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, claims))
@@ -193,10 +186,8 @@ class OutdatedPodsTest {
     assertThat(restarts(fixed, running(plain)))
         .containsExactly(restart("broker-0", ChangeReason.OUTDATED));
     assertThat(List.of(live, plain, fixed))
-        .map(
-            spec ->
-                OutdatedPods.matches(
-                    ofLive, find(StatefulSet.class, "orders-broker", running(spec))))
+        .map(spec ->
+            OutdatedPods.matches(ofLive, find(StatefulSet.class, "orders-broker", running(spec))))
         .containsExactly(true, false, false);
   }
 

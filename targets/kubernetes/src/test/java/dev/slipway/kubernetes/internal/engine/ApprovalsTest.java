@@ -192,19 +192,17 @@ class ApprovalsTest {
             List.of(
                 List.of(harmless, ChangeRisk.ofDeltas(RiskCode.LOWER_DURABILITY, deltas)),
                 deltas.stream()
-                    .map(
-                        delta ->
-                            delta.equals(own)
-                                ? ChangeRisk.ofChanges(RiskCode.DELETED_VOLUMES, List.of())
-                                : ChangeRisk.ofDeltas(RiskCode.LOWER_DURABILITY, List.of(delta)))
+                    .map(delta ->
+                        delta.equals(own)
+                            ? ChangeRisk.ofChanges(RiskCode.DELETED_VOLUMES, List.of())
+                            : ChangeRisk.ofDeltas(RiskCode.LOWER_DURABILITY, List.of(delta)))
                     .toList()))
         .map(risks -> refusalOf(request, risks, PendingUpdate.NONE))
-        .allMatch(
-            text ->
-                text.matches(
-                    isRefused
-                        ? "(?s)NOT_APPROVED.*by hand.*audit replicas 3 → 2\n.*undoManualChanges.*"
-                        : ""));
+        .allMatch(text ->
+            text.matches(
+                isRefused
+                    ? "(?s)NOT_APPROVED.*by hand.*audit replicas 3 → 2\n.*undoManualChanges.*"
+                    : ""));
   }
 
   @Test

@@ -55,12 +55,8 @@ class ClusterDeployerTest {
   private static void apply(ClusterSpec spec) {
     ClusterDeployer.manifests(spec, context(spec))
         .objects()
-        .forEach(
-            object ->
-                API.client()
-                    .resource(object)
-                    .fieldManager(Ownership.FIELD_MANAGER)
-                    .serverSideApply());
+        .forEach(object ->
+            API.client().resource(object).fieldManager(Ownership.FIELD_MANAGER).serverSideApply());
   }
 
   @Test
@@ -101,11 +97,10 @@ class ClusterDeployerTest {
                 .changes())
         .filteredOn(change -> change.action() == Action.REFUSE)
         .singleElement()
-        .satisfies(
-            change -> {
-              assertThat(change.object()).isEqualTo("Service contested/contested-broker");
-              assertThat(change.why()).contains("conflict with \"another\"", "forceConflicts()");
-            });
+        .satisfies(change -> {
+          assertThat(change.object()).isEqualTo("Service contested/contested-broker");
+          assertThat(change.why()).contains("conflict with \"another\"", "forceConflicts()");
+        });
   }
 
   /**
@@ -130,13 +125,10 @@ class ClusterDeployerTest {
                 .build());
     assertThat(API.client().namespaces().withName("outlived").get()).isNull();
 
-    assertThatThrownBy(
-            () ->
-                assertTimeoutPreemptively(
-                    Until.LIMIT,
-                    () ->
-                        ClusterDeployer.deploy(spec("outlived"), context(spec("outlived")))
-                            .close()))
+    assertThatThrownBy(() ->
+            assertTimeoutPreemptively(
+                Until.LIMIT,
+                () -> ClusterDeployer.deploy(spec("outlived"), context(spec("outlived"))).close()))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.TIMED_OUT))
         .hasMessageContainingAll("being deleted", "3 s");
@@ -165,18 +157,16 @@ class ClusterDeployerTest {
         spec("warned").toBuilder().kafka(kafka -> kafka.setting("num.io.thread", "8")).build();
 
     List<String> ofDiff =
-        LoggedWarnings.during(
-            () ->
-                assertThat(ClusterDeployer.diff(spec, context(spec)).warnings())
-                    .extracting(Problem::place)
-                    .containsExactly("kafka.settings[num.io.thread]"));
+        LoggedWarnings.during(() ->
+            assertThat(ClusterDeployer.diff(spec, context(spec)).warnings())
+                .extracting(Problem::place)
+                .containsExactly("kafka.settings[num.io.thread]"));
     List<String> ofDeployment =
-        LoggedWarnings.during(
-            () ->
-                assertThatThrownBy(() -> ClusterDeployer.deploy(spec, context(spec)).close())
-                    .isInstanceOf(NotReadyException.class)
-                    // The limit can pass before the nodes are started.
-                    .satisfies(hasCode(FailureCode.TIMED_OUT, FailureCode.NODES_NOT_READY)));
+        LoggedWarnings.during(() ->
+            assertThatThrownBy(() -> ClusterDeployer.deploy(spec, context(spec)).close())
+                .isInstanceOf(NotReadyException.class)
+                // The limit can pass before the nodes are started.
+                .satisfies(hasCode(FailureCode.TIMED_OUT, FailureCode.NODES_NOT_READY)));
 
     assertThat(ofDiff).isEmpty();
     assertThat(ofDeployment).singleElement().asString().contains("fix: use num.io.threads");

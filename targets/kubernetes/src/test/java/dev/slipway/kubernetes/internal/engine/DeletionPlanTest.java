@@ -220,9 +220,8 @@ class DeletionPlanTest {
         .map(object -> acceptance.covers(new Effect.Deletion(object)))
         .containsExactly(volumes, volumes, false, true);
     assertThat(List.of(new Subject.Settings(), new Subject.Topic("audit")))
-        .map(
-            subject ->
-                acceptance.covers(new Effect.Value(Delta.of(subject, "a", 1, null), Set.of())))
+        .map(subject ->
+            acceptance.covers(new Effect.Value(Delta.of(subject, "a", 1, null), Set.of())))
         .containsExactly(true, false);
     assertThat(List.of(own, CLAIM, clone, CONFIG_MAP))
         .map(DeletionPlan.belongsTo(plan(zookeeper(1, 1)), List.of(CONFIG_MAP))::test)
@@ -244,10 +243,9 @@ class DeletionPlanTest {
     assertThat(refusal(() -> deletionPlan(true, List.of(), List.of()).requirePossible(migrating)))
         .isEmpty();
     assertThat(
-            refusal(
-                () ->
-                    deletionPlan(false, List.of(), List.of())
-                        .requirePossible(Optional.of(PLAN.spec()))))
+            refusal(() ->
+                deletionPlan(false, List.of(), List.of())
+                    .requirePossible(Optional.of(PLAN.spec()))))
         .isEmpty();
   }
 

@@ -252,9 +252,8 @@ class DeletionTest {
     ClusterPlan plan = deploy("same");
     statefulSet("same-zookeeper").delete();
     statefulSet("same-broker")
-        .edit(
-            set ->
-                set.edit().editMetadata().withLabels(Map.of("app", "other")).endMetadata().build());
+        .edit(set ->
+            set.edit().editMetadata().withLabels(Map.of("app", "other")).endMetadata().build());
     API.client()
         .resource(
             new PodBuilder()

@@ -121,10 +121,8 @@ class DryRunTest {
         .satisfies(hasCode(FailureCode.API_SERVER_REFUSED))
         .hasMessageContaining("nothing was changed")
         .hasMessageContaining("ConfigMap there/settings: data is invalid");
-    assertThatThrownBy(
-            () ->
-                applier()
-                    .rehearseInCreatedNamespaces("orders", creations(NAMESPACE, IN_NEW_NAMESPACE)))
+    assertThatThrownBy(() ->
+            applier().rehearseInCreatedNamespaces("orders", creations(NAMESPACE, IN_NEW_NAMESPACE)))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.API_SERVER_REFUSED))
         .hasMessageContaining("nothing was applied except the namespaces new")

@@ -39,13 +39,12 @@ class EntityChecksTest {
       with(combined(1), kafka -> kafka.topic("audit").topic("kept"));
   private static final ClusterSpec SECURED =
       SPEC.toBuilder()
-          .security(
-              security ->
-                  security
-                      .user(
-                          "ann",
-                          user -> user.acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ)))
-                      .user("bob", user -> user.produce("audit")))
+          .security(security ->
+              security
+                  .user(
+                      "ann",
+                      user -> user.acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ)))
+                  .user("bob", user -> user.produce("audit")))
           .build();
   private static final KubernetesFacts FACTS =
       KubernetesFacts.builder().clusterId(TestClusters.ID).quorumMembers(1).build();
@@ -86,12 +85,9 @@ class EntityChecksTest {
                 Delta.of(audit, Subject.Topic.WHOLE, "audit", null),
                 Delta.of(new Subject.Topic("kept"), Subject.Topic.WHOLE, "kept", null),
                 Delta.of(audit, "retention.ms", 9, 1)))
-        .map(
-            delta ->
-                refusal(
-                        () ->
-                            admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(delta))))
-                    .isEmpty())
+        .map(delta ->
+            refusal(() -> admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(delta))))
+                .isEmpty())
         .containsExactly(true, false, false);
     List<TopicDeletion> earlier =
         List.of(new TopicDeletion(Set.of("audit")), new TopicDeletion(Set.of("kept")));
@@ -155,11 +151,9 @@ class EntityChecksTest {
             planEmbedded(
                 tokens,
                 tokens.toBuilder()
-                    .security(
-                        security ->
-                            security.user(
-                                "pod",
-                                user -> user.serviceAccount(new ServiceAccount("pod", "apps"))))
+                    .security(security ->
+                        security.user(
+                            "pod", user -> user.serviceAccount(new ServiceAccount("pod", "apps"))))
                     .build()))
         .startsWith("UNSUPPORTED_CHANGE")
         .contains("the listeners");

@@ -44,11 +44,10 @@ class FinalizationTest {
   @Test
   void isContinuedOnlyForUpdateThatHasRequestedIt() {
     assertThat(List.of(combined(1), kraft(1, 1), zookeeper(1, 1)))
-        .map(
-            spec ->
-                Stream.of(ASKED, update(false), Optional.<Unfinished>empty())
-                    .map(marker -> isRequested(spec, spec, marker))
-                    .toList())
+        .map(spec ->
+            Stream.of(ASKED, update(false), Optional.<Unfinished>empty())
+                .map(marker -> isRequested(spec, spec, marker))
+                .toList())
         .containsExactly(
             List.of(true, false, false), List.of(true, false, false), List.of(true, true, false));
   }

@@ -52,16 +52,15 @@ class RetryLoopTest {
     AtomicInteger attempts = new AtomicInteger();
 
     Throwable last =
-        catchThrowable(
-            () ->
-                RetryLoop.of(
-                    new ProgressTracker(
-                        ClusterRef.NONE,
-                        Deadline.exact(Duration.ofMillis(400)),
-                        progress -> messages.add(progress.message())),
-                    () -> {
-                      throw apiError("busy " + attempts.incrementAndGet(), 503);
-                    }));
+        catchThrowable(() ->
+            RetryLoop.of(
+                new ProgressTracker(
+                    ClusterRef.NONE,
+                    Deadline.exact(Duration.ofMillis(400)),
+                    progress -> messages.add(progress.message())),
+                () -> {
+                  throw apiError("busy " + attempts.incrementAndGet(), 503);
+                }));
 
     assertThat(last)
         .isInstanceOf(ApplyException.class)

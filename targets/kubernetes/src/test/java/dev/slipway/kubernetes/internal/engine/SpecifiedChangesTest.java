@@ -29,11 +29,10 @@ class SpecifiedChangesTest {
                       "audit",
                       topic -> topic.partitions(4).replicas(2).setting("retention.ms", "7")))
           .toBuilder()
-          .security(
-              security ->
-                  security
-                      .listener("client", Authentication.SCRAM_SHA_512)
-                      .user("ann", ann -> ann.consume("audit")))
+          .security(security ->
+              security
+                  .listener("client", Authentication.SCRAM_SHA_512)
+                  .user("ann", ann -> ann.consume("audit")))
           .build();
 
   private static boolean covers(Delta change) {

@@ -40,10 +40,8 @@ class UpdateRequestTest {
   void changesUserThatIsNamedByItsPrincipal() {
     ClusterSpec secured =
         FORMER.toBuilder()
-            .security(
-                all ->
-                    all.user("ann", ann -> ann.subject("CN=Ann"))
-                        .user("bob", bob -> bob.consume("a")))
+            .security(all ->
+                all.user("ann", ann -> ann.subject("CN=Ann")).user("bob", bob -> bob.consume("a")))
             .build();
 
     UpdateRequest request =

@@ -58,17 +58,15 @@ class VolumeClaimExpansionTest {
 
   VolumeClaimExpansionTest() throws IOException {
     server =
-        new StubApiServer(
-            exchange -> {
-              requests.add(
-                  exchange.getRequestMethod()
-                      + " "
-                      + exchange.getRequestURI()
-                      + " "
-                      + new String(
-                          exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-              StubApiServer.send(exchange, code, response);
-            });
+        new StubApiServer(exchange -> {
+          requests.add(
+              exchange.getRequestMethod()
+                  + " "
+                  + exchange.getRequestURI()
+                  + " "
+                  + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+          StubApiServer.send(exchange, code, response);
+        });
   }
 
   @AfterEach

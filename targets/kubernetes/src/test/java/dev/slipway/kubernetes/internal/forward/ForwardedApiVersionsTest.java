@@ -80,9 +80,8 @@ class ForwardedApiVersionsTest {
       boolean rewritten = ResponseRewriter.rewrites(api.id, version);
       assertThat(addresses(api.name(), api.messageType.responseSchemas()[version]))
           .as("%s version %d", api, version)
-          .allMatch(
-              path ->
-                  NOT_FOR_CONNECTIONS.contains(path) || (rewritten && REWRITTEN.contains(path)));
+          .allMatch(path ->
+              NOT_FOR_CONNECTIONS.contains(path) || (rewritten && REWRITTEN.contains(path)));
     }
   }
 
@@ -90,11 +89,10 @@ class ForwardedApiVersionsTest {
   void findsTheAddressesThatAreRewritten() {
     assertThat(
             Arrays.stream(ApiKeys.values())
-                .flatMap(
-                    api ->
-                        Arrays.stream(api.messageType.responseSchemas())
-                            .filter(Objects::nonNull)
-                            .flatMap(schema -> addresses(api.name(), schema).stream())))
+                .flatMap(api ->
+                    Arrays.stream(api.messageType.responseSchemas())
+                        .filter(Objects::nonNull)
+                        .flatMap(schema -> addresses(api.name(), schema).stream())))
         .containsAll(REWRITTEN);
   }
 

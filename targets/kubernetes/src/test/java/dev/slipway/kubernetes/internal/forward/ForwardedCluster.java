@@ -41,12 +41,11 @@ final class ForwardedCluster implements AutoCloseable {
     ClusterSpec spec =
         ClusterSpec.builder()
             .zookeeper(zookeeper -> zookeeper.servers(1))
-            .kafka(
-                kafka ->
-                    kafka
-                        .brokers(3)
-                        .setting("message.max.bytes", "10000000")
-                        .setting("group.initial.rebalance.delay.ms", "0"))
+            .kafka(kafka ->
+                kafka
+                    .brokers(3)
+                    .setting("message.max.bytes", "10000000")
+                    .setting("group.initial.rebalance.delay.ms", "0"))
             .build();
     EmbeddedDeployment deployment = EmbeddedTarget.create().deploy(spec);
     try {

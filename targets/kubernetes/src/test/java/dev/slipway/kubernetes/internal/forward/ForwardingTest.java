@@ -53,18 +53,17 @@ class ForwardingTest {
   @Test
   void rewritesOnlyAddressesOfKnownBrokers() throws Exception {
     try (FakeBroker broker =
-            FakeBroker.start(
-                (in, out) -> {
-                  assertThat(frame(in)).isEqualTo(METADATA_0);
-                  frame(
-                      out,
-                      new byte[] {
-                        0, 0, 0, 7, 0, 0, 0, 2, //
-                        0, 0, 0, 0, 0, 1, 'a', 0, 0, 0, 1, //
-                        0, 0, 0, 9, 0, 1, 'b', 0, 0, 0, 2, //
-                        0, 0, 0, 0
-                      });
-                });
+            FakeBroker.start((in, out) -> {
+              assertThat(frame(in)).isEqualTo(METADATA_0);
+              frame(
+                  out,
+                  new byte[] {
+                    0, 0, 0, 7, 0, 0, 0, 2, //
+                    0, 0, 0, 0, 0, 1, 'a', 0, 0, 0, 1, //
+                    0, 0, 0, 9, 0, 1, 'b', 0, 0, 0, 2, //
+                    0, 0, 0, 0
+                  });
+            });
         BrokerForwarder forwarder = forwarder(broker);
         Socket client = connect(forwarder.endpoint(0));
         DataOutputStream out = new DataOutputStream(client.getOutputStream());
@@ -101,40 +100,36 @@ class ForwardingTest {
 
   @Test
   void closesConnectionOnWrongCorrelationId() throws Exception {
-    assertClosesConnection(
-        (in, out) -> {
-          frame(in);
-          frame(out, new byte[] {0, 0, 0, 8, 0, 0, 0, 0, 0, 0, 0, 0});
-        });
+    assertClosesConnection((in, out) -> {
+      frame(in);
+      frame(out, new byte[] {0, 0, 0, 8, 0, 0, 0, 0, 0, 0, 0, 0});
+    });
   }
 
   @Test
   void closesConnectionOnMalformedResponse() throws Exception {
-    assertClosesConnection(
-        (in, out) -> {
-          frame(in);
-          frame(out, new byte[] {0, 0, 0, 7, 0, 0, 0, 2, 0, 0});
-        });
+    assertClosesConnection((in, out) -> {
+      frame(in);
+      frame(out, new byte[] {0, 0, 0, 7, 0, 0, 0, 2, 0, 0});
+    });
   }
 
   @Test
   void closesConnectionOnOversizedResponse() throws Exception {
-    assertClosesConnection(
-        (in, out) -> {
-          frame(in);
-          out.writeInt(Integer.MAX_VALUE);
-          out.writeInt(7);
-        });
+    assertClosesConnection((in, out) -> {
+      frame(in);
+      out.writeInt(Integer.MAX_VALUE);
+      out.writeInt(7);
+    });
   }
 
   @Test
   void closesConnectionOnIncompleteResponse() throws Exception {
-    assertClosesConnection(
-        (in, out) -> {
-          frame(in);
-          out.writeInt(100);
-          out.writeInt(7);
-        });
+    assertClosesConnection((in, out) -> {
+      frame(in);
+      out.writeInt(100);
+      out.writeInt(7);
+    });
   }
 
   private void assertClosesConnection(FakeBroker.ConnectionHandler handler) throws IOException {
@@ -203,11 +198,10 @@ class ForwardingTest {
   void releasesPortsThreadsAndStreamsOnClose() throws Exception {
     AtomicBoolean ended = new AtomicBoolean();
     try (FakeBroker broker =
-        FakeBroker.start(
-            (in, out) -> {
-              out.write(1);
-              ended.set(in.read() < 0);
-            })) {
+        FakeBroker.start((in, out) -> {
+          out.write(1);
+          ended.set(in.read() < 0);
+        })) {
       PlainForwarder forwarder = PlainForwarder.open(broker.target(), dialer);
       Endpoint endpoint = forwarder.endpoint();
       try (Socket client = connect(endpoint)) {

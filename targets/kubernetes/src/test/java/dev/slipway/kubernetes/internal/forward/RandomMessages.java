@@ -90,13 +90,12 @@ final class RandomMessages {
   private NavigableMap<Integer, Object> tags(TaggedFields type) {
     NavigableMap<Integer, Object> tags = new TreeMap<>();
     fields(type)
-        .forEach(
-            (tag, field) -> {
-              Object value = random.nextInt(3) == 0 ? null : value(field.type, field.name);
-              if (value != null) {
-                tags.put(tag, value);
-              }
-            });
+        .forEach((tag, field) -> {
+          Object value = random.nextInt(3) == 0 ? null : value(field.type, field.name);
+          if (value != null) {
+            tags.put(tag, value);
+          }
+        });
     if (random.nextInt(3) == 0) {
       int tag = 100 + random.nextInt(1000);
       tags.put(tag, new RawTaggedField(tag, bytes()));

@@ -45,14 +45,13 @@ class ResponseRewriterTest {
 
   static Stream<Message> rewritten() {
     return Arrays.stream(ApiKeys.values())
-        .flatMap(
-            api ->
-                IntStream.rangeClosed(
-                        api.messageType.lowestSupportedVersion(),
-                        Math.min(
-                            api.messageType.highestSupportedVersion(true),
-                            ForwardedApiVersions.highest(api.id)))
-                    .mapToObj(version -> new Message(api, (short) version)))
+        .flatMap(api ->
+            IntStream.rangeClosed(
+                    api.messageType.lowestSupportedVersion(),
+                    Math.min(
+                        api.messageType.highestSupportedVersion(true),
+                        ForwardedApiVersions.highest(api.id)))
+                .mapToObj(version -> new Message(api, (short) version)))
         .filter(message -> ResponseRewriter.rewrites(message.api.id, message.version));
   }
 

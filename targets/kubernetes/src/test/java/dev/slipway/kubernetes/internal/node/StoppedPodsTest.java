@@ -65,13 +65,12 @@ class StoppedPodsTest {
     target
         .manifests(SPEC)
         .objects()
-        .forEach(
-            object ->
-                API.client()
-                    .resource(object)
-                    .fieldManager(Ownership.FIELD_MANAGER)
-                    .forceConflicts()
-                    .serverSideApply());
+        .forEach(object ->
+            API.client()
+                .resource(object)
+                .fieldManager(Ownership.FIELD_MANAGER)
+                .forceConflicts()
+                .serverSideApply());
     createPod(NAME + "-broker-0");
     return target.attach(NAME);
   }
@@ -96,11 +95,10 @@ class StoppedPodsTest {
           .configMaps()
           .inNamespace(NAME)
           .withName(OwnerObject.name(NAME))
-          .edit(
-              owner -> {
-                owner.getData().merge(OwnerObject.SPEC, " ", String::concat);
-                return owner;
-              });
+          .edit(owner -> {
+            owner.getData().merge(OwnerObject.SPEC, " ", String::concat);
+            return owner;
+          });
       assertThatThrownBy(broker::start)
           .isInstanceOf(ApplyException.class)
           .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))

@@ -27,10 +27,9 @@ class StagedChangesTest {
     KubernetesFacts facts = KubernetesFacts.builder().deployed(deployed).build();
     return Stage.together(
         Stream.of(new Upgrade(), new SecurityMigration(), new ZooKeeperResizer())
-            .map(
-                change ->
-                    change.remainingStages(
-                        goal, facts, Optional.of(deployed).filter(spec -> isComplete)))
+            .map(change ->
+                change.remainingStages(
+                    goal, facts, Optional.of(deployed).filter(spec -> isComplete)))
             .toList());
   }
 

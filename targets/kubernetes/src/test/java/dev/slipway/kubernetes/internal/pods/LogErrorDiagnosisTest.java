@@ -38,11 +38,10 @@ class LogErrorDiagnosisTest {
                 List.of(
                     "ERROR The volume holds the data of another cluster:"
                         + " cluster.id=nFY2MdqmQK64BhdCSaE8lw (expected: kR-C-rsvSoGuEbIT_rVbCQ)")))
-        .hasValueSatisfying(
-            line -> {
-              assertThat(line.permanent()).isTrue();
-              assertThat(line.toString()).startsWith("kept volumes of two clusters were mixed");
-            });
+        .hasValueSatisfying(line -> {
+          assertThat(line.permanent()).isTrue();
+          assertThat(line.toString()).startsWith("kept volumes of two clusters were mixed");
+        });
   }
 
   /** Tests the message of Kafka's own code. */
@@ -54,11 +53,10 @@ class LogErrorDiagnosisTest {
                     "java.lang.RuntimeException: Stored node id 1 doesn't match previous node id 0"
                         + " in /var/lib/kafka/data/logs/meta.properties. If you moved your data,"
                         + " make sure your configured node id matches.")))
-        .hasValueSatisfying(
-            line -> {
-              assertThat(line.permanent()).isTrue();
-              assertThat(line.toString()).startsWith("the volume has the data of a broker with");
-            });
+        .hasValueSatisfying(line -> {
+          assertThat(line.permanent()).isTrue();
+          assertThat(line.toString()).startsWith("the volume has the data of a broker with");
+        });
   }
 
   @Test
@@ -69,21 +67,19 @@ class LogErrorDiagnosisTest {
                     "org.apache.kafka.common.config.ConfigException: Invalid value 9.9 for"
                         + " configuration inter.broker.protocol.version: Version `9.9` is not a"
                         + " valid version.")))
-        .hasValueSatisfying(
-            line -> {
-              assertThat(line.permanent()).isTrue();
-              assertThat(line.toString()).startsWith("the broker refuses its settings (");
-            });
+        .hasValueSatisfying(line -> {
+          assertThat(line.permanent()).isTrue();
+          assertThat(line.toString()).startsWith("the broker refuses its settings (");
+        });
   }
 
   @Test
   void returnsLastErrorWithoutKnownCause() {
     assertThat(LogErrorDiagnosis.in(List.of("a ERROR one", "INFO fine", "b ERROR two", "INFO end")))
-        .hasValueSatisfying(
-            line -> {
-              assertThat(line.line()).isEqualTo("b ERROR two");
-              assertThat(line.permanent()).isFalse();
-            });
+        .hasValueSatisfying(line -> {
+          assertThat(line.line()).isEqualTo("b ERROR two");
+          assertThat(line.permanent()).isFalse();
+        });
     assertThat(LogErrorDiagnosis.in(List.of("INFO fine"))).isEmpty();
   }
 

@@ -22,22 +22,20 @@ class PodWatchTest {
   void requestsConsistentListAndReportsTransientFailure() throws IOException {
     List<URI> requested = new CopyOnWriteArrayList<>();
     try (StubApiServer server =
-        new StubApiServer(
-            exchange -> {
-              requested.add(exchange.getRequestURI());
-              exchange.close();
-            })) {
+        new StubApiServer(exchange -> {
+          requested.add(exchange.getRequestURI());
+          exchange.close();
+        })) {
       Throwable failure = catchThrowable(() -> PodWatch.ofPods(server.client(), "c", List.of("c")));
 
       assertThat(failure).isInstanceOf(KubernetesClientException.class);
       assertThat(TransientErrors.isTransient((RuntimeException) failure)).isTrue();
       assertThat(requested)
           .isNotEmpty()
-          .allSatisfy(
-              list ->
-                  assertThat(list)
-                      .hasPath("/api/v1/namespaces/c/pods")
-                      .hasNoParameter("resourceVersion"));
+          .allSatisfy(list ->
+              assertThat(list)
+                  .hasPath("/api/v1/namespaces/c/pods")
+                  .hasNoParameter("resourceVersion"));
     }
   }
 }

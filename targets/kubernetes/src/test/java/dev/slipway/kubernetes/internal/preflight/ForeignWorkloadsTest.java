@@ -37,9 +37,8 @@ class ForeignWorkloadsTest {
   private final List<HasMetadata> existing = without("(?!Namespace).*", running(SPEC));
 
   private String check(HasMetadata ofRelease) {
-    return refusal(
-        () ->
-            new ForeignWorkloads(difference(SPEC, existing)).requireNoRelease(List.of(ofRelease)));
+    return refusal(() ->
+        new ForeignWorkloads(difference(SPEC, existing)).requireNoRelease(List.of(ofRelease)));
   }
 
   private static ObjectMeta named(String name, String manager) {

@@ -80,11 +80,10 @@ class RequiredPermissionsTest {
 
   @Test
   void refusesAccountWithoutGetOnPortForward() {
-    rules.replaceAll(
-        rule ->
-            rule.getResources().contains("pods/portforward")
-                ? rule.edit().withVerbs("create").build()
-                : rule);
+    rules.replaceAll(rule ->
+        rule.getResources().contains("pods/portforward")
+            ? rule.edit().withVerbs("create").build()
+            : rule);
     grant();
     try (KubernetesClient limited = API.deployer();
         RequestExecutor requests = new RequestExecutor()) {
@@ -116,23 +115,22 @@ class RequiredPermissionsTest {
     AtomicBoolean finalized = new AtomicBoolean();
 
     try (KubernetesClient limited = API.deployer()) {
-      assertThatThrownBy(
-              () ->
-                  ClusterDeployer.deploy(
+      assertThatThrownBy(() ->
+              ClusterDeployer.deploy(
+                      spec("leaving"),
+                      context(
+                          limited,
                           spec("leaving"),
-                          context(
-                              limited,
-                              spec("leaving"),
-                              progress -> {
-                                if (finalized.get()) {
-                                  throw new StopDeploymentException();
-                                }
-                                if (progress.message().contains("waiting until it is gone")) {
-                                  finalizeNamespace("leaving");
-                                  finalized.set(true);
-                                }
-                              }))
-                      .close())
+                          progress -> {
+                            if (finalized.get()) {
+                              throw new StopDeploymentException();
+                            }
+                            if (progress.message().contains("waiting until it is gone")) {
+                              finalizeNamespace("leaving");
+                              finalized.set(true);
+                            }
+                          }))
+                  .close())
           .isInstanceOf(StopDeploymentException.class);
     }
     assertThat(finalized).isTrue();

@@ -208,9 +208,8 @@ class RetainedVolumeCheckTest {
         with(
             usual,
             kafka ->
-                kafka.layout(
-                    layout ->
-                        layout.statefulSet("other").selectorLabel(Labels.COMPONENT, "kafka")));
+                kafka.layout(layout ->
+                    layout.statefulSet("other").selectorLabel(Labels.COMPONENT, "kafka")));
 
     assertThat(checkKept(moved, claimsOf(moved))).isEmpty();
     assertThat(checkKept(moved, claimsOf(usual)))

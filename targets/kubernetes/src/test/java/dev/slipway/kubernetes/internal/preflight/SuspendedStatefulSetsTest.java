@@ -22,10 +22,9 @@ import org.junit.jupiter.api.Test;
 
 class SuspendedStatefulSetsTest {
   private static String check(ClusterSpec deployed, String missing, ClusterSpec next) {
-    return refusal(
-        () ->
-            SuspendedStatefulSets.check(
-                difference(next, without(missing, running(deployed))), deployed));
+    return refusal(() ->
+        SuspendedStatefulSets.check(
+            difference(next, without(missing, running(deployed))), deployed));
   }
 
   @Test

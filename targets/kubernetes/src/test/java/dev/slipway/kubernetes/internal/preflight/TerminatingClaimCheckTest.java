@@ -49,12 +49,11 @@ class TerminatingClaimCheckTest {
   }
 
   private static String check(Difference difference, ClusterSpec goal, Stage... stages) {
-    return refusal(
-        () ->
-            TerminatingClaimCheck.check(
-                difference,
-                () -> new DesiredState(render(SPEC), goal, List.of(stages)),
-                stage -> plan(goal)));
+    return refusal(() ->
+        TerminatingClaimCheck.check(
+            difference,
+            () -> new DesiredState(render(SPEC), goal, List.of(stages)),
+            stage -> plan(goal)));
   }
 
   private static Stage restarting(NodeRole... roles) {
@@ -111,14 +110,13 @@ class TerminatingClaimCheckTest {
         difference(SPEC, TestClusters.recorded(StateField.GIVEN_UP_CLAIM, "1234", objects));
 
     assertThat(
-            refusal(
-                () ->
-                    TerminatingClaimCheck.check(
-                        difference.restarting(List.of(BROKER)),
-                        () -> {
-                          throw new AssertionError("The stages are planned.");
-                        },
-                        DesiredState::plan)))
+            refusal(() ->
+                TerminatingClaimCheck.check(
+                    difference.restarting(List.of(BROKER)),
+                    () -> {
+                      throw new AssertionError("The stages are planned.");
+                    },
+                    DesiredState::plan)))
         .isEmpty();
   }
 

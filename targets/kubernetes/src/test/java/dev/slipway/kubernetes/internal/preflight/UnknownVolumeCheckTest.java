@@ -112,13 +112,12 @@ class UnknownVolumeCheckTest {
         .hasMessageContaining("PersistentVolume kept is reserved");
     assertThatThrownBy(() -> check(List.of(claim().build()), reserved))
         .hasMessageContaining("pvc " + CLAIM);
-    assertThatCode(
-            () ->
-                check(
-                    List.of(claim().build()),
-                    volume("orders", CLAIM, "released"),
-                    volume("other", CLAIM, ""),
-                    volume("orders", "other", "")))
+    assertThatCode(() ->
+            check(
+                List.of(claim().build()),
+                volume("orders", CLAIM, "released"),
+                volume("other", CLAIM, ""),
+                volume("orders", "other", "")))
         .doesNotThrowAnyException();
   }
 

@@ -110,22 +110,21 @@ class UnsupportedChangesTest {
   /** Checks a change as in a takeover, in which no node moves. */
   private static String withoutMoves(List<HasMetadata> existing, ClusterSpec next) {
     Difference all = difference(next, existing);
-    return refusal(
-        () ->
-            UnsupportedChanges.check(
-                new Difference(
-                    all.rendered(),
-                    all.observed(),
-                    all.objects(),
-                    all.scaling(),
-                    all.leftovers(),
-                    all.restarts(),
-                    all.metadata(),
-                    false,
-                    Set.of(),
-                    VolumeMoves.NONE),
-                next,
-                Optional::empty));
+    return refusal(() ->
+        UnsupportedChanges.check(
+            new Difference(
+                all.rendered(),
+                all.observed(),
+                all.objects(),
+                all.scaling(),
+                all.leftovers(),
+                all.restarts(),
+                all.metadata(),
+                false,
+                Set.of(),
+                VolumeMoves.NONE),
+            next,
+            Optional::empty));
   }
 
   @Test

@@ -63,9 +63,8 @@ class VolumeMoveCheckTest {
             "deployApproved(...)",
             "deleteEmptiedVolumes()");
     assertThat(
-            refusal(
-                () ->
-                    VolumeMoveCheck.requireBegun("orders", difference(next, begun).volumeMoves())))
+            refusal(() ->
+                VolumeMoveCheck.requireBegun("orders", difference(next, begun).volumeMoves())))
         .isEmpty();
   }
 

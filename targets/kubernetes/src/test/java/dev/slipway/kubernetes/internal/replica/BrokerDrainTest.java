@@ -85,16 +85,15 @@ class BrokerDrainTest {
   @Test
   void acceptsTopicsThatFitOrMayLoseReplicas() {
     assertThat(
-            refusal(
-                () ->
-                    drain(2)
-                        .check(
-                            THREE,
-                            List.of(),
-                            List.of(
-                                partition("orders", 1, 2),
-                                partition("added", 0, 1, 2),
-                                partition(ClusterPlan.PROBE_TOPIC, 0, 1, 2)))))
+            refusal(() ->
+                drain(2)
+                    .check(
+                        THREE,
+                        List.of(),
+                        List.of(
+                            partition("orders", 1, 2),
+                            partition("added", 0, 1, 2),
+                            partition(ClusterPlan.PROBE_TOPIC, 0, 1, 2)))))
         .isEmpty();
     assertThat(
             refusal(() -> drain(2).check(THREE, List.of(), List.of(partition("orders", 0, 1, 2)))))
@@ -118,13 +117,12 @@ class BrokerDrainTest {
         .startsWith("DATA_AT_RISK")
         .contains("topic orders");
     assertThat(
-            refusal(
-                () ->
-                    drain(1)
-                        .requireNoRecords(
-                            List.of(
-                                partition("__consumer_offsets", 0),
-                                partition(ClusterPlan.PROBE_TOPIC, 0)))))
+            refusal(() ->
+                drain(1)
+                    .requireNoRecords(
+                        List.of(
+                            partition("__consumer_offsets", 0),
+                            partition(ClusterPlan.PROBE_TOPIC, 0)))))
         .isEmpty();
   }
 

@@ -81,14 +81,13 @@ class ReplicationThrottleTest {
   @Test
   void removesThrottleOfInterruptedDeployment() {
     ReplicationThrottle slow = throttle(Optional.of(new DataSize(7)));
-    assertThatThrownBy(
-            () ->
-                slow.keep(
-                    replicaAdmin,
-                    List.of("orders"),
-                    () -> {
-                      throw new IllegalStateException("killed");
-                    }))
+    assertThatThrownBy(() ->
+            slow.keep(
+                replicaAdmin,
+                List.of("orders"),
+                () -> {
+                  throw new IllegalStateException("killed");
+                }))
         .hasMessage("killed");
     assertThat(calls).containsExactly("throttle[[orders], 7]");
 

@@ -42,12 +42,11 @@ class TransferTest {
                 toOne(MIB, Map.of(), Set.of()),
                 toOne(MIB, Map.of(1, 64 * MIB), Set.of(1)),
                 toOne(MIB, Map.of(1, 45 * MIB), Set.of())))
-        .allSatisfy(
-            transfer -> {
-              assertThat(transfer.excesses()).isEmpty();
-              assertThat(transfer.describe("topics"))
-                  .isEqualTo("topics, copying about 1 MiB; the capacity of broker 1 is unknown");
-            });
+        .allSatisfy(transfer -> {
+          assertThat(transfer.excesses()).isEmpty();
+          assertThat(transfer.describe("topics"))
+              .isEqualTo("topics, copying about 1 MiB; the capacity of broker 1 is unknown");
+        });
   }
 
   @Test

@@ -82,9 +82,8 @@ class SequentialRestartTest {
 
   @Test
   void stopsAtTimeLimitWithReason() {
-    assertThatThrownBy(
-            () ->
-                restartAll(tracker(Duration.ofMillis(1)), new FailingClusterAdmin(9, REASON), 6, 8))
+    assertThatThrownBy(() ->
+            restartAll(tracker(Duration.ofMillis(1)), new FailingClusterAdmin(9, REASON), 6, 8))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.TIMED_OUT))
         .hasMessageContainingAll("before kafka-6", REASON);

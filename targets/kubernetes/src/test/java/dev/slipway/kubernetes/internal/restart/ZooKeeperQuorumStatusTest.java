@@ -65,15 +65,14 @@ class ZooKeeperQuorumStatusTest {
   private static ServerSocket startServer(String response) throws IOException {
     ServerSocket server = socket();
     Thread thread =
-        new Thread(
-            () -> {
-              try (Socket client = server.accept()) {
-                client.getInputStream().readNBytes(4);
-                client.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
-              } catch (IOException closed) {
-                // The test has closed the socket.
-              }
-            });
+        new Thread(() -> {
+          try (Socket client = server.accept()) {
+            client.getInputStream().readNBytes(4);
+            client.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+          } catch (IOException closed) {
+            // The test has closed the socket.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return server;

@@ -114,12 +114,11 @@ class FullListsTest {
   @Test
   void shortensOtherTopicsAroundDeletedSetting() {
     List<ChangeItem> topics =
-        each(
-            name ->
-                ChangeItem.of(
-                    Action.PATCH,
-                    ChangeSubject.topic(name),
-                    field("segment.ms", "1", name.equals("name-40") ? null : "2")));
+        each(name ->
+            ChangeItem.of(
+                Action.PATCH,
+                ChangeSubject.topic(name),
+                field("segment.ms", "1", name.equals("name-40") ? null : "2")));
 
     assertThat(step(Step.Kind.SETTINGS, topics).toString())
         .contains(
@@ -129,13 +128,12 @@ class FullListsTest {
   @Test
   void namesDeletedSettingWhoseValueDiffersBetweenPods() {
     List<ChangeItem> pods =
-        each(
-            name ->
-                ChangeItem.of(
-                    Action.RESTART,
-                    new ChangeSubject.Node(ResourceRef.pod("shop", name), NodeRole.BROKER),
-                    ChangeReason.OTHER_VALUES.of(LONG),
-                    field("broker.rack", name, null)));
+        each(name ->
+            ChangeItem.of(
+                Action.RESTART,
+                new ChangeSubject.Node(ResourceRef.pod("shop", name), NodeRole.BROKER),
+                ChangeReason.OTHER_VALUES.of(LONG),
+                field("broker.rack", name, null)));
 
     assertThat(step(Step.Kind.RESTART, pods).toString())
         .containsOnlyOnce("Restart 40 brokers")

@@ -100,9 +100,8 @@ class NetworkPolicyRisksTest {
         OPEN.toBuilder().client(peer -> peer.namespaceLabel("team", "shop")).build();
     NetworkPolicySpec both =
         OPEN.toBuilder()
-            .client(
-                peer ->
-                    peer.namespace("shop").namespaceLabel("team", "shop").podLabel("app", "cart"))
+            .client(peer ->
+                peer.namespace("shop").namespaceLabel("team", "shop").podLabel("app", "cart"))
             .build();
     NetworkPolicySpec billing = OPEN.toBuilder().client(peer -> peer.namespace("billing")).build();
 

@@ -171,11 +171,9 @@ class OddValuesTest {
       FIELD
           .matcher(lines.get(0).substring("  ~ Topic orders: ".length()))
           .results()
-          .forEach(
-              field ->
-                  printed.put(
-                      text(field.group(1)),
-                      new Values(value(field.group(2)), value(field.group(3)))));
+          .forEach(field ->
+              printed.put(
+                  text(field.group(1)), new Values(value(field.group(2)), value(field.group(3)))));
       assertThat(printed).as("seed %d:%n%s", seed, text).isEqualTo(data);
     }
   }
@@ -186,11 +184,10 @@ class OddValuesTest {
       String name = word(new Random(seed));
       ClusterSpec next =
           base().toBuilder()
-              .kafka(
-                  kafka ->
-                      kafka
-                          .setting(name + ".password", "hunter2")
-                          .pod(pod -> pod.environment(name + "V", "hunter2")))
+              .kafka(kafka ->
+                  kafka
+                      .setting(name + ".password", "hunter2")
+                      .pod(pod -> pod.environment(name + "V", "hunter2")))
               .build();
 
       Changes changes = diff(base(), next);

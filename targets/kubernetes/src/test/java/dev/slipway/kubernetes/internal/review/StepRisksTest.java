@@ -41,9 +41,8 @@ class StepRisksTest {
     difference
         .rendered()
         .objects()
-        .forEach(
-            object ->
-                difference.objects().put(object, ObjectChange.of(object, Reason.NOT_APPLIED)));
+        .forEach(object ->
+            difference.objects().put(object, ObjectChange.of(object, Reason.NOT_APPLIED)));
 
     assertThat(StepRisks.ofPatches(difference))
         .singleElement()

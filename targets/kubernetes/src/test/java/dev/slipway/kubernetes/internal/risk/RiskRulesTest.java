@@ -32,30 +32,30 @@ class RiskRulesTest {
       delimiter = '|',
       textBlock =
           """
-      partitions                        | 1        | 2        | ADDED_PARTITIONS
-      partitions                        |          | 2        |
-      flush.ms                          | -1       | -2       |
-      replicas                          | 3        | 2        | LOWER_DURABILITY
-      replicas                          | 2        | 3        |
-      replicas                          |          | 1        | LOWER_DURABILITY
-      replicas                          |          | 2        |
-      retention.ms                      | -1       | -2       |
-      remote.log.delete.on.disable      | false    | true     | DELETED_RECORDS
-      unclean.leader.election.enable    | false    |          | LOWER_DURABILITY
-      unclean.leader.election.enable    | true     |          |
-      unclean.leader.election.enable    |          | false    |
-      min.insync.replicas               | 2        |          | LOWER_DURABILITY
-      min.insync.replicas               |          | 1        | LOWER_DURABILITY
-      max.message.bytes                 |          | 5        |
-      ssl.client.auth                   |          | required |
-      ssl.client.auth                   | ${a:b}   | required | OTHER_CREDENTIALS
-      ssl.client.auth                   | none     | ${a:b}   | OTHER_CREDENTIALS
-      listener.name.a.ssl.client.auth   |          | none     | WIDER_ACCESS
-      super.users                       | User:a;  | User:a   |
-      authorizer.class.name             | a.B      | a.B      |
-      unclean.leader.election.enable    | false    | no       |
-      cleanup.policy                    | compact,delete | ${a:b} |
-      """)
+          partitions                        | 1        | 2        | ADDED_PARTITIONS
+          partitions                        |          | 2        |
+          flush.ms                          | -1       | -2       |
+          replicas                          | 3        | 2        | LOWER_DURABILITY
+          replicas                          | 2        | 3        |
+          replicas                          |          | 1        | LOWER_DURABILITY
+          replicas                          |          | 2        |
+          retention.ms                      | -1       | -2       |
+          remote.log.delete.on.disable      | false    | true     | DELETED_RECORDS
+          unclean.leader.election.enable    | false    |          | LOWER_DURABILITY
+          unclean.leader.election.enable    | true     |          |
+          unclean.leader.election.enable    |          | false    |
+          min.insync.replicas               | 2        |          | LOWER_DURABILITY
+          min.insync.replicas               |          | 1        | LOWER_DURABILITY
+          max.message.bytes                 |          | 5        |
+          ssl.client.auth                   |          | required |
+          ssl.client.auth                   | ${a:b}   | required | OTHER_CREDENTIALS
+          ssl.client.auth                   | none     | ${a:b}   | OTHER_CREDENTIALS
+          listener.name.a.ssl.client.auth   |          | none     | WIDER_ACCESS
+          super.users                       | User:a;  | User:a   |
+          authorizer.class.name             | a.B      | a.B      |
+          unclean.leader.election.enable    | false    | no       |
+          cleanup.policy                    | compact,delete | ${a:b} |
+          """)
   void ratesSettingWithoutContext(
       String name, @Nullable String before, @Nullable String after, @Nullable RiskCode expected) {
     assertThat(codes(Delta.of(new Subject.Topic("audit"), name, before, after)))
@@ -67,26 +67,26 @@ class RiskRulesTest {
       delimiter = '|',
       textBlock =
           """
-      kafka.rackLabel                          | zone  |       | LOWER_DURABILITY
-      kafka.rackLabel                          |       | zone  |
-      kafka.placement.spread.minDomains        | 2     | 02    |
-      kafka.placement.spread.minDomains        |       | 2     |
-      kafka.placement.spread.minDomains        | 2     | two   | LOWER_DURABILITY
-      kafka.layout.dataFolder                  |       | a     | OTHER_DATA_LOCATION
-      monitoring.prometheus.storage.size       | 2Gi   | 1Gi   | LOST_METRICS
-      kafka.layout.clientService               |       | a     | OTHER_ADDRESSES
-      monitoring.scrapedFromOutside            | false | true  | WIDER_ACCESS
-      monitoring.scrapedFromOutside            | true  | false |
-      mesh.restrictsEgress                     | true  | false | WIDER_ACCESS
-      mesh.restrictsEgress                     | false | true  |
-      listeners[a].exposure.annotations.b      | 1     | 2     | WIDER_ACCESS
-      listeners[a].exposure.annotations.b      |       | 2     |
-      monitoring.prometheus.exposure.kind      |       | a     | WIDER_ACCESS
-      monitoring.prometheus.exposure.kind      | a     |       |
-      security.caGeneration                    | 1     | 2     | OTHER_CREDENTIALS
-      security.users[ann].passwordKey          | a     | b     | OTHER_CREDENTIALS
-      security.users[ann].authentication       | a     | b     | OTHER_CREDENTIALS
-      """)
+          kafka.rackLabel                          | zone  |       | LOWER_DURABILITY
+          kafka.rackLabel                          |       | zone  |
+          kafka.placement.spread.minDomains        | 2     | 02    |
+          kafka.placement.spread.minDomains        |       | 2     |
+          kafka.placement.spread.minDomains        | 2     | two   | LOWER_DURABILITY
+          kafka.layout.dataFolder                  |       | a     | OTHER_DATA_LOCATION
+          monitoring.prometheus.storage.size       | 2Gi   | 1Gi   | LOST_METRICS
+          kafka.layout.clientService               |       | a     | OTHER_ADDRESSES
+          monitoring.scrapedFromOutside            | false | true  | WIDER_ACCESS
+          monitoring.scrapedFromOutside            | true  | false |
+          mesh.restrictsEgress                     | true  | false | WIDER_ACCESS
+          mesh.restrictsEgress                     | false | true  |
+          listeners[a].exposure.annotations.b      | 1     | 2     | WIDER_ACCESS
+          listeners[a].exposure.annotations.b      |       | 2     |
+          monitoring.prometheus.exposure.kind      |       | a     | WIDER_ACCESS
+          monitoring.prometheus.exposure.kind      | a     |       |
+          security.caGeneration                    | 1     | 2     | OTHER_CREDENTIALS
+          security.users[ann].passwordKey          | a     | b     | OTHER_CREDENTIALS
+          security.users[ann].authentication       | a     | b     | OTHER_CREDENTIALS
+          """)
   void ratesOptionWithoutContext(
       String path, @Nullable String before, @Nullable String after, @Nullable RiskCode expected) {
     assertThat(codes(Delta.of(new Subject.Options(), path, before, after)))
@@ -192,11 +192,10 @@ class RiskRulesTest {
     ClusterPlan plan =
         plan(
             combined(1).toBuilder()
-                .security(
-                    security ->
-                        security.user(
-                            "ann",
-                            user -> user.acl(acl -> acl.topic("*").deny(AclSpec.Operation.READ))))
+                .security(security ->
+                    security.user(
+                        "ann",
+                        user -> user.acl(acl -> acl.topic("*").deny(AclSpec.Operation.READ))))
                 .build());
     AclPlan wide =
         PlannedUsers.acls(plan).stream().filter(AclPlan::isDenied).findFirst().orElseThrow();

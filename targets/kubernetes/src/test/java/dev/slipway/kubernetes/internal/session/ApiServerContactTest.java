@@ -26,10 +26,9 @@ class ApiServerContactTest {
   void reportsServerThatAcceptsButDoesNotRespond() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         KubernetesClient client = client(silent.getLocalPort())) {
-      assertThatThrownBy(
-              () ->
-                  ApiServerContact.require(
-                      client, Deadline.exact(Duration.ofSeconds(1)), Deadline.never()))
+      assertThatThrownBy(() ->
+              ApiServerContact.require(
+                  client, Deadline.exact(Duration.ofSeconds(1)), Deadline.never()))
           .isInstanceOfSatisfying(
               ApplyException.class,
               e -> {

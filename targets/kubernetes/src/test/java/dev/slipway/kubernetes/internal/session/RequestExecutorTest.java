@@ -23,14 +23,13 @@ class RequestExecutorTest {
         };
     AtomicReference<RuntimeException> failure = new AtomicReference<>();
     Thread caller =
-        new Thread(
-            () -> {
-              try {
-                requests.atOnce(Collections.nCopies(20, request));
-              } catch (RuntimeException e) {
-                failure.set(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            requests.atOnce(Collections.nCopies(20, request));
+          } catch (RuntimeException e) {
+            failure.set(e);
+          }
+        });
     caller.setDaemon(true);
     caller.start();
     Until.met(() -> begun.isDone() && caller.getState() == Thread.State.WAITING);

@@ -110,10 +110,9 @@ class DynamicBrokerConfigsTest {
         throw new RequestRefusedException(
             "settings of the brokers can't be changed: too many threads");
       }
-      settings.forEach(
-          (name, value) ->
-              value.ifPresentOrElse(
-                  text -> dynamicSettings.put(name, text), () -> dynamicSettings.remove(name)));
+      settings.forEach((name, value) ->
+          value.ifPresentOrElse(
+              text -> dynamicSettings.put(name, text), () -> dynamicSettings.remove(name)));
     }
 
     /** Returns requests that only know which brokers are registered. */

@@ -57,18 +57,18 @@ class TopicProtectionTest {
       delimiter = '|',
       textBlock =
           """
-      log.retention.ms=9         | log.retention.ms=1 | retention.ms=9         | true  | true
-      log.retention.ms=9         | log.retention.ms=1 | retention.ms=1         | true  | false
-      log.retention.ms=1         | log.retention.ms=5 | retention.ms=9         | true  | false
-      log.retention.ms=1         | log.retention.ms=1 | retention.ms=9         | false | false
-      log.retention.ms=9         | log.retention.ms=1 | segment.ms=9           | false | false
-      log.retention.ms=9         | log.retention.ms=1 | cleanup.policy=compact | true  | true
-      log.retention.ms=9         | log.retention.ms=1 | cleanup.policy=delete  | true  | false
-      log.retention.ms=1         | log.retention.ms=9 | cleanup.policy=compact | true  | false
-      log.cleanup.policy=compact |                    | cleanup.policy=compact | true  | true
-      log.cleanup.policy=compact |                    | retention.ms=-1        | true  | true
-      log.cleanup.policy=compact |                    | segment.ms=9           | true  | false
-      """)
+          log.retention.ms=9         | log.retention.ms=1 | retention.ms=9         | true  | true
+          log.retention.ms=9         | log.retention.ms=1 | retention.ms=1         | true  | false
+          log.retention.ms=1         | log.retention.ms=5 | retention.ms=9         | true  | false
+          log.retention.ms=1         | log.retention.ms=1 | retention.ms=9         | false | false
+          log.retention.ms=9         | log.retention.ms=1 | segment.ms=9           | false | false
+          log.retention.ms=9         | log.retention.ms=1 | cleanup.policy=compact | true  | true
+          log.retention.ms=9         | log.retention.ms=1 | cleanup.policy=delete  | true  | false
+          log.retention.ms=1         | log.retention.ms=9 | cleanup.policy=compact | true  | false
+          log.cleanup.policy=compact |                    | cleanup.policy=compact | true  | true
+          log.cleanup.policy=compact |                    | retention.ms=-1        | true  | true
+          log.cleanup.policy=compact |                    | segment.ms=9           | true  | false
+          """)
   void findsDefaultsThatWouldDeleteRecords(
       String before, @Nullable String after, String ofTopic, boolean isNeeded, boolean isRefused) {
     TopicProtection protection = protection(before, after, ofTopic);
@@ -81,11 +81,10 @@ class TopicProtectionTest {
     assertThat(refusal(() -> protection.requireSafeStart(spec(before, ofTopic), Set.of())))
         .isEmpty();
     assertThat(
-            refusal(
-                () ->
-                    protection.requireSafeStart(
-                        spec(before, null),
-                        Set.of(new TopicSetting("audit", ofTopic.split("=", 2)[0])))))
+            refusal(() ->
+                protection.requireSafeStart(
+                    spec(before, null),
+                    Set.of(new TopicSetting("audit", ofTopic.split("=", 2)[0])))))
         .isEmpty();
   }
 
@@ -94,16 +93,16 @@ class TopicProtectionTest {
       delimiter = '|',
       textBlock =
           """
-      retention.ms=20        | retention.ms=9                       | true  | retention.ms=20
-      retention.ms=5         | retention.ms=9                       | false | retention.ms=9
-      retention.ms=9         | retention.ms=9                       | true  |
-      retention.ms=5         | retention.ms=1                       | false | retention.ms=5
-      retention.ms=1         | retention.ms=1                       | false | retention.ms=1
-      cleanup.policy=compact | retention.ms=9 cleanup.policy=delete | false | retention.ms=9
-      cleanup.policy=delete  | retention.ms=9 cleanup.policy=delete | false |
-      segment.ms=5           | retention.ms=9 segment.ms=7          | false | segment.ms=7
-      segment.ms=5           | segment.ms=604800000                 | false |
-      """)
+          retention.ms=20        | retention.ms=9                       | true  | retention.ms=20
+          retention.ms=5         | retention.ms=9                       | false | retention.ms=9
+          retention.ms=9         | retention.ms=9                       | true  |
+          retention.ms=5         | retention.ms=1                       | false | retention.ms=5
+          retention.ms=1         | retention.ms=1                       | false | retention.ms=1
+          cleanup.policy=compact | retention.ms=9 cleanup.policy=delete | false | retention.ms=9
+          cleanup.policy=delete  | retention.ms=9 cleanup.policy=delete | false |
+          segment.ms=5           | retention.ms=9 segment.ms=7          | false | segment.ms=7
+          segment.ms=5           | segment.ms=604800000                 | false |
+          """)
   void keepsPresentValuesOrRaisesRetention(
       String planned, String present, boolean isOwn, @Nullable String expected) {
     TopicProtection protection = protection("log.retention.ms=9", "log.retention.ms=1", planned);
@@ -153,12 +152,11 @@ class TopicProtectionTest {
             .build();
     Function<String, String> start =
         ofBrokers ->
-            refusal(
-                () ->
-                    new TopicProtection(
-                            render(spec(ofBrokers, "retention.ms=20")),
-                            ExistingObjects.of(List.of(claim)))
-                        .requireSafeStart(deleted));
+            refusal(() ->
+                new TopicProtection(
+                        render(spec(ofBrokers, "retention.ms=20")),
+                        ExistingObjects.of(List.of(claim)))
+                    .requireSafeStart(deleted));
 
     assertThat(start.apply("log.retention.ms=1")).startsWith("DATA_AT_RISK");
     assertThat(start.apply("log.retention.ms=9")).isEmpty();

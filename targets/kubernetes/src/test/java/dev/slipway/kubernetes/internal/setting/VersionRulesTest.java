@@ -62,10 +62,9 @@ class VersionRulesTest {
     ClusterPlan plan = plan(with(zookeeper(1, 2), kafka -> kafka.version("3.8.1")));
 
     assertThat(
-            refusal(
-                    () ->
-                        VersionRules.requireSpecifiedProtocol(
-                            plan, 1, Map.of(0, version(restarted), 1, version(next))))
+            refusal(() ->
+                    VersionRules.requireSpecifiedProtocol(
+                        plan, 1, Map.of(0, version(restarted), 1, version(next))))
                 .startsWith("UNSUPPORTED_CHANGE"))
         .isEqualTo(isRefused);
   }

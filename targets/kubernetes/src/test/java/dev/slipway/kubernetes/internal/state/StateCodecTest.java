@@ -178,10 +178,9 @@ class StateCodecTest {
                 () -> state.maskedSpec(SpecJson.create()),
                 () -> state.requireReadable("orders", SpecJson.create())))
         .map(TestClusters::refusal)
-        .allMatch(
-            text ->
-                text.matches(
-                    "(?s)NEWER_STATE.*prod/orders-slipway.*know: mirrors, tiers; nothing was changed.*"));
+        .allMatch(text ->
+            text.matches(
+                "(?s)NEWER_STATE.*prod/orders-slipway.*know: mirrors, tiers; nothing was changed.*"));
   }
 
   @ParameterizedTest

@@ -35,14 +35,13 @@ class RestartCausesTest {
   void namesFieldsAndSettingsThatAreReadAtStart() {
     RenderedPlan next =
         render(
-            spec(
-                kafka ->
-                    kafka
-                        .image("example.com/kafka:3.9.2")
-                        .setting("queued.max.requests", "400")
-                        .setting("log.retention.ms", "5")
-                        .setting("log.cleaner.threads", "2")
-                        .topic("orders")));
+            spec(kafka ->
+                kafka
+                    .image("example.com/kafka:3.9.2")
+                    .setting("queued.max.requests", "400")
+                    .setting("log.retention.ms", "5")
+                    .setting("log.cleaner.threads", "2")
+                    .topic("orders")));
 
     assertThat(causes(DEPLOYED, next, true, List.of()))
         .containsExactly(
@@ -83,11 +82,10 @@ class RestartCausesTest {
   void masksSecrets() {
     RenderedPlan next =
         render(
-            spec(
-                kafka ->
-                    kafka
-                        .setting("ldap.password", "hunter2")
-                        .pod(pod -> pod.environment("KEY", "hunter2"))));
+            spec(kafka ->
+                kafka
+                    .setting("ldap.password", "hunter2")
+                    .pod(pod -> pod.environment("KEY", "hunter2"))));
 
     assertThat(causes(DEPLOYED, next, true, List.of()))
         .contains(
@@ -100,9 +98,8 @@ class RestartCausesTest {
   void comparesPodItselfAfterInterruptedDeployment() {
     RenderedPlan next =
         render(
-            spec(
-                kafka ->
-                    kafka.image("example.com/kafka:3.9.2").setting("queued.max.requests", "400")));
+            spec(kafka ->
+                kafka.image("example.com/kafka:3.9.2").setting("queued.max.requests", "400")));
     Delta reported = Delta.of(new Subject.Settings(), "queued.max.requests", "500", "400");
 
     assertThat(causes(next, next, true, List.of(reported)))

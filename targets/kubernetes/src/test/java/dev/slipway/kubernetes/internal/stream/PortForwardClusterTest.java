@@ -146,14 +146,13 @@ class PortForwardClusterTest {
     new Random(1).nextBytes(bytes);
     long begin = System.nanoTime();
     CompletableFuture<Void> writing =
-        CompletableFuture.runAsync(
-            () -> {
-              try {
-                write(stream, bytes);
-              } catch (IOException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try {
+            write(stream, bytes);
+          } catch (IOException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     byte[] echoed = read(stream, bytes.length);
     writing.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     System.out.printf(
@@ -183,11 +182,10 @@ class PortForwardClusterTest {
       for (int i = 0; i < count; i++) {
         int number = i;
         running.add(
-            threads.submit(
-                () -> {
-                  task.run(number);
-                  return number;
-                }));
+            threads.submit(() -> {
+              task.run(number);
+              return number;
+            }));
       }
       for (Future<?> one : running) {
         one.get(5, TimeUnit.MINUTES);
@@ -271,17 +269,16 @@ class PortForwardClusterTest {
     ByteStream stream = open('s');
     AtomicLong written = new AtomicLong();
     CompletableFuture<Void> writing =
-        CompletableFuture.runAsync(
-            () -> {
-              try {
-                while (true) {
-                  write(stream, new byte[10_000]);
-                  written.addAndGet(10_000);
-                }
-              } catch (IOException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try {
+            while (true) {
+              write(stream, new byte[10_000]);
+              written.addAndGet(10_000);
+            }
+          } catch (IOException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     AtomicLong last = new AtomicLong(-1);
     Until.isTrue(
         LIMIT,
@@ -336,14 +333,13 @@ class PortForwardClusterTest {
   void closesWithPodAndConnectsToNewOne() throws Exception {
     ByteStream stream = open('s');
     CompletableFuture<Integer> reading =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return Channels.newInputStream(stream).read();
-              } catch (IOException e) {
-                return -2;
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return Channels.newInputStream(stream).read();
+          } catch (IOException e) {
+            return -2;
+          }
+        });
 
     pod().delete();
 

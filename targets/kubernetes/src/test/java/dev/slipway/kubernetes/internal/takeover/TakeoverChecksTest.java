@@ -37,10 +37,8 @@ class TakeoverChecksTest {
   })
   void closesWayBack(Phase next, @Nullable Phase present, boolean isRefused) {
     assertThat(
-            refusal(
-                    () ->
-                        TakeoverChecks.requireNotFinishing(
-                            "old", next, Optional.ofNullable(present)))
+            refusal(() ->
+                    TakeoverChecks.requireNotFinishing("old", next, Optional.ofNullable(present)))
                 .startsWith("UNSUPPORTED_CHANGE"))
         .isEqualTo(isRefused);
   }

@@ -59,13 +59,12 @@ class HandChangesTest {
     return SpecifiedValues.of(
         plan(
             combined(1).toBuilder()
-                .security(
-                    all ->
-                        all.user(
-                            "ann",
-                            ann ->
-                                ann.consume("audit")
-                                    .acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ))))
+                .security(all ->
+                    all.user(
+                        "ann",
+                        ann ->
+                            ann.consume("audit")
+                                .acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ))))
                 .build()));
   }
 
@@ -214,11 +213,10 @@ class HandChangesTest {
     RequestedValues continues = request(values(1, null), values(1, null), "/retention.ms=9>1");
 
     assertThat(List.of(lowers, continues))
-        .allSatisfy(
-            one ->
-                assertThat(List.of(ofTopic(9, null), ofTopic(30, null), ofTopic(9, 1)))
-                    .map(one::has)
-                    .containsExactly(true, false, false));
+        .allSatisfy(one ->
+            assertThat(List.of(ofTopic(9, null), ofTopic(30, null), ofTopic(9, 1)))
+                .map(one::has)
+                .containsExactly(true, false, false));
     assertThat(request(values(9, null), values(9, null)).has(ofTopic(9, null))).isFalse();
     assertThat(decisions(lowers).keeps(ofTopic(9, 1), true)).isFalse();
   }
@@ -230,14 +228,13 @@ class HandChangesTest {
     Set<String> words = UnappliedChange.words(removes.unapplied(List.of(), List.of()));
 
     assertThat(List.of(removes, request(none, none, words.toArray(String[]::new))))
-        .allSatisfy(
-            one -> {
-              assertThat(List.of(SPECIFIED, BY_HAND))
-                  .map(decisions(one)::keeps)
-                  .containsExactly(false, true);
-              assertThat(one.removedDenials())
-                  .containsOnly(new UnappliedChange.Denial(SpecifiedValues.digest(SPECIFIED)));
-            });
+        .allSatisfy(one -> {
+          assertThat(List.of(SPECIFIED, BY_HAND))
+              .map(decisions(one)::keeps)
+              .containsExactly(false, true);
+          assertThat(one.removedDenials())
+              .containsOnly(new UnappliedChange.Denial(SpecifiedValues.digest(SPECIFIED)));
+        });
     assertThat(request(denying(), denying(), "audit/retention.ms=7>1").removedDenials()).isEmpty();
     assertThat(decisions(removes).keeps(new AclPlan("ann", "TOPIC", "audit", false, "READ")))
         .isFalse();
@@ -287,12 +284,11 @@ class HandChangesTest {
     Request request = Request.of("shop", "prod", "test").with(changes);
     BiPredicate<Request, AclPlan> adds =
         (call, acl) ->
-            refusal(
-                    () ->
-                        TestWriters.holding(call)
-                            .admit(
-                                new KafkaWrite(
-                                    KafkaWrite.Kind.VALUES, Delta.ofAcls(Set.of(), Set.of(acl)))))
+            refusal(() ->
+                    TestWriters.holding(call)
+                        .admit(
+                            new KafkaWrite(
+                                KafkaWrite.Kind.VALUES, Delta.ofAcls(Set.of(), Set.of(acl)))))
                 .isEmpty();
 
     assertThat(adds.test(request, finished)).isFalse();
@@ -309,9 +305,8 @@ class HandChangesTest {
     admission = TestWriters.holding(request);
     BiPredicate<List<Delta>, List<Delta>> admits =
         (deltas, effective) ->
-            refusal(
-                    () ->
-                        admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, deltas, effective)))
+            refusal(() ->
+                    admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, deltas, effective)))
                 .isEmpty();
     List<Delta> deletion = List.of(ofTopic(1, null));
 

@@ -76,10 +76,9 @@ class UndoneChangesTest {
     ClusterPlan plan =
         plan(
             combined(1).toBuilder()
-                .security(
-                    all ->
-                        all.user("ann", ann -> ann.subject("CN=Ann"))
-                            .user("bob", bob -> bob.subject("CN=Bob")))
+                .security(all ->
+                    all.user("ann", ann -> ann.subject("CN=Ann"))
+                        .user("bob", bob -> bob.subject("CN=Bob")))
                 .build());
 
     assertThat(of("user/ann", "user/gone", "brokers").withPrincipalsIn(plan))

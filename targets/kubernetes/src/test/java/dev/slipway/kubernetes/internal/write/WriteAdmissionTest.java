@@ -408,10 +408,8 @@ class WriteAdmissionTest {
 
   @Test
   void namesRefusedChangeAndItsRisk() {
-    assertThatThrownBy(
-            () ->
-                admission.admit(
-                    new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(retention(-1, 1000)))))
+    assertThatThrownBy(() ->
+            admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(retention(-1, 1000)))))
         .hasMessageContaining(
             "\n  - change retention.ms of topic orders from -1 to 1000; Kafka may delete records");
   }
@@ -439,18 +437,15 @@ class WriteAdmissionTest {
             "change a quota of User:ann");
     Refusals refusals = new Refusals(WriteScope.of("shop", "prod"));
 
-    texts.forEach(
-        (delta, text) ->
-            assertThat(refusals.outsideUpdate(List.of(delta)))
-                .hasMessageStartingWith("Cluster 'shop': ")
-                .hasMessageContaining("- " + text + "\n"));
+    texts.forEach((delta, text) ->
+        assertThat(refusals.outsideUpdate(List.of(delta)))
+            .hasMessageStartingWith("Cluster 'shop': ")
+            .hasMessageContaining("- " + text + "\n"));
     assertThat(message(() -> admission.admitDeletion(claim("prod"))))
         .contains("- delete PersistentVolumeClaim prod/one");
     assertThat(
-            message(
-                () ->
-                    admission.admitChange(
-                        claim("prod"), List.of(new Effect.Expansion(claim("prod"))))))
+            message(() ->
+                admission.admitChange(claim("prod"), List.of(new Effect.Expansion(claim("prod"))))))
         .contains("- enlarge PersistentVolumeClaim");
     assertThat(message(() -> admission.admit(KafkaWrite.of(KafkaWrite.Kind.ZNODES))))
         .contains("- write to ZooKeeper");

@@ -91,12 +91,11 @@ record AclChange(Resource present, Resource desired) {
       List<String> operations =
           operations(rule)
               .filter(operation -> !specified.contains(acl(present.name(), rule, operation)))
-              .filter(
-                  operation ->
-                      (present.foreignFields().contains(Resource.ACLS) || !request.isUnrecorded())
-                          && request
-                              .handChanges()
-                              .keeps(acl(request.principal(present.name()), rule, operation)))
+              .filter(operation ->
+                  (present.foreignFields().contains(Resource.ACLS) || !request.isUnrecorded())
+                      && request
+                          .handChanges()
+                          .keeps(acl(request.principal(present.name()), rule, operation)))
               .toList();
       if (!operations.isEmpty()) {
         ObjectNode copy = rule.deepCopy();

@@ -319,10 +319,9 @@ final class ChangeChecks {
       difference
           .observed()
           .firstClaim(workload)
-          .filter(
-              claim ->
-                  workload.asked().storage() instanceof StorageSpec.Persistent volume
-                      && volume.size().bytes() > bytes(claim))
+          .filter(claim ->
+              workload.asked().storage() instanceof StorageSpec.Persistent volume
+                  && volume.size().bytes() > bytes(claim))
           .ifPresent(claim -> growing.put(workload, claim));
     }
     return growing;

@@ -156,23 +156,21 @@ public final class Deployer implements AutoCloseable {
     LiveRisks live =
         new LiveRisks(
             changes,
-            deployed.map(
-                former ->
-                    StrimziPlanner.plan(
-                        former,
-                        client.api(),
-                        difference.observed().kafkaVersion(),
-                        difference.plan().clusterId())));
+            deployed.map(former ->
+                StrimziPlanner.plan(
+                    former,
+                    client.api(),
+                    difference.observed().kafkaVersion(),
+                    difference.plan().clusterId())));
     boolean isNew = deployed.isEmpty() && difference.observed().kafka().isEmpty();
     return new ChangeSet(
             new RetentionOrder(changes).addTo(difference.steps(namespaces.isMissing())),
             deployed
                 .map(former -> new SpecChanges(former, spec, target.providers().json()).changes())
-                .orElseGet(
-                    () ->
-                        isNew
-                            ? SpecOutline.ofNewCluster(difference.plan().spec())
-                            : OptionChanges.NONE),
+                .orElseGet(() ->
+                    isNew
+                        ? SpecOutline.ofNewCluster(difference.plan().spec())
+                        : OptionChanges.NONE),
             isNew ? List.of() : live.deltas(),
             Set.of(),
             isNew
@@ -197,10 +195,9 @@ public final class Deployer implements AutoCloseable {
             .request(ResourceDifference.hash(json))
             .including(offline)
             .accepting(
-                Acceptance.deleting(
-                        object ->
-                            !Acceptance.holdsData(object)
-                                || (isOwnNamespace && object instanceof Namespace))
+                Acceptance.deleting(object ->
+                        !Acceptance.holdsData(object)
+                            || (isOwnNamespace && object instanceof Namespace))
                     // Replicas leave the brokers that are removed. The operator makes all other
                     // changes in Kafka.
                     .or(Acceptance.changing(delta -> delta.path().equals(Subject.Topic.REPLICAS))));

@@ -97,13 +97,9 @@ final class DeploymentRequest {
       plan =
           state
               .spec()
-              .map(
-                  spec ->
-                      StrimziPlanner.plan(
-                          spec,
-                          client.api(),
-                          observed.kafkaVersion(),
-                          specified.plan().clusterId()));
+              .map(spec ->
+                  StrimziPlanner.plan(
+                      spec, client.api(), observed.kafkaVersion(), specified.plan().clusterId()));
     } catch (InvalidPlanException forAnotherOperator) {
       // Without the former values, no retention is shortened.
       plan = Optional.empty();

@@ -34,10 +34,9 @@ record ExistingEntities(ResourceDifference difference) {
         && difference
             .observed()
             .kafka()
-            .filter(
-                kafka ->
-                    kafka.text("/status/clusterId").isPresent()
-                        && kafka.json().at("/spec/entityOperator/userOperator").isMissingNode())
+            .filter(kafka ->
+                kafka.text("/status/clusterId").isPresent()
+                    && kafka.json().at("/spec/entityOperator/userOperator").isMissingNode())
             .isPresent();
   }
 
@@ -94,12 +93,11 @@ record ExistingEntities(ResourceDifference difference) {
 
   private Map<String, Resource> addedTopics() {
     return difference.rendered(Kind.TOPIC).stream()
-        .filter(
-            topic ->
-                difference
-                    .existing(topic)
-                    .filter(live -> live.annotation(Topics.RELEASED).isEmpty())
-                    .isEmpty())
+        .filter(topic ->
+            difference
+                .existing(topic)
+                .filter(live -> live.annotation(Topics.RELEASED).isEmpty())
+                .isEmpty())
         .collect(Collectors.toMap(Resource::topicName, topic -> topic));
   }
 

@@ -48,17 +48,16 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
         changes.topics().stream().map(ConfigChange::subject).collect(Collectors.toSet());
     Set<String> users = users().map(Resource::name).collect(Collectors.toSet());
     List<Delta> deltas = new ArrayList<>(planned);
-    deltas.removeIf(
-        delta -> {
-          if (delta.subject() instanceof Subject.Acl entry) {
-            // Anonymous clients have no KafkaUser. Without security, they had every permission.
-            return users.contains(entry.acl().user())
-                || deployed.flatMap(before -> before.spec().security()).isEmpty();
-          }
-          return delta.subject() instanceof Subject.Settings
-              ? ofBrokers.contains(delta.path())
-              : topics.contains(delta.subject()) && !delta.path().equals(Subject.Topic.REPLICAS);
-        });
+    deltas.removeIf(delta -> {
+      if (delta.subject() instanceof Subject.Acl entry) {
+        // Anonymous clients have no KafkaUser. Without security, they had every permission.
+        return users.contains(entry.acl().user())
+            || deployed.flatMap(before -> before.spec().security()).isEmpty();
+      }
+      return delta.subject() instanceof Subject.Settings
+          ? ofBrokers.contains(delta.path())
+          : topics.contains(delta.subject()) && !delta.path().equals(Subject.Topic.REPLICAS);
+    });
     changes.topics().forEach(topic -> deltas.addAll(ofTopic(topic)));
     deltas.addAll(ofBrokers(planned));
     if (difference().plan().spec().security().isPresent()) {
@@ -119,32 +118,29 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
   List<ChangeRisk> risks(SpecJson json) {
     List<Delta> rated = new ArrayList<>(deltas());
     // The plans lack the defaults that stay, so retentions are rated by their effective values.
-    rated.removeIf(
-        delta ->
-            delta.subject() instanceof Subject.Settings
-                ? Retentions.OF_BROKERS.contains(delta.path())
-                : Retentions.settingOf(delta.subject(), delta.path()).isPresent());
+    rated.removeIf(delta ->
+        delta.subject() instanceof Subject.Settings
+            ? Retentions.OF_BROKERS.contains(delta.path())
+            : Retentions.settingOf(delta.subject(), delta.path()).isPresent());
     changes
         .configs()
-        .flatMap(
-            change ->
-                Retentions.OF_TOPICS.stream()
-                    .filter(change::changes)
-                    .map(name -> change.effective(name, changes.brokers())))
+        .flatMap(change ->
+            Retentions.OF_TOPICS.stream()
+                .filter(change::changes)
+                .map(name -> change.effective(name, changes.brokers())))
         .filter(Retentions::deletesRecords)
         .forEach(rated::add);
     ClusterPlan next = difference().plan();
     List<ChangeRisk> risks =
         new ArrayList<>(
             deployed
-                .map(
-                    before ->
-                        SpecRisks.of(
-                            before,
-                            next,
-                            new SpecChanges(before.spec(), next.spec(), json),
-                            rated,
-                            RiskContext.of(before, next)))
+                .map(before ->
+                    SpecRisks.of(
+                        before,
+                        next,
+                        new SpecChanges(before.spec(), next.spec(), json),
+                        rated,
+                        RiskContext.of(before, next)))
                 .orElseGet(() -> DeltaRisks.of(rated, RiskContext.UNKNOWN)));
     Optional<BrokerProtocol> planned = BrokerProtocol.of(next.spec().kafka());
     Optional<BrokerProtocol> present =
@@ -165,20 +161,18 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
     Set<AclPlan> stored =
         deployed.stream()
             .flatMap(plan -> UserPlan.of(plan.spec(), plan.listeners()).stream())
-            .flatMap(
-                user ->
-                    user.acls().stream()
-                        .filter(acl -> !acl.isDenied())
-                        .map(
-                            acl ->
-                                new AclPlan(
-                                    user.name(),
-                                    acl.resource(),
-                                    acl.name(),
-                                    acl.isPrefix(),
-                                    acl.operation(),
-                                    false,
-                                    acl.host())))
+            .flatMap(user ->
+                user.acls().stream()
+                    .filter(acl -> !acl.isDenied())
+                    .map(acl ->
+                        new AclPlan(
+                            user.name(),
+                            acl.resource(),
+                            acl.name(),
+                            acl.isPrefix(),
+                            acl.operation(),
+                            false,
+                            acl.host())))
             .collect(Collectors.toSet());
     return ChangeRisk.ofRestoredAcls(deltas, stored::contains);
   }

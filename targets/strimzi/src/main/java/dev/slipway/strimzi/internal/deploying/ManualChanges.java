@@ -143,10 +143,9 @@ final class ManualChanges {
     return Optional.ofNullable(configs.get(resource.toString()))
         .filter(change -> !change.taken().isEmpty())
         .map(change -> change.withoutTaken(resource))
-        .or(
-            () ->
-                Optional.ofNullable(users.get(resource.toString()))
-                    .filter(AclChange::takesOver)
-                    .map(change -> change.withoutTaken(resource)));
+        .or(() ->
+            Optional.ofNullable(users.get(resource.toString()))
+                .filter(AclChange::takesOver)
+                .map(change -> change.withoutTaken(resource)));
   }
 }

@@ -88,11 +88,9 @@ public record Namespaces(KubernetesWriter writer, ClusterSpec spec) {
   /** Returns the namespace if it was created for the cluster, and isn't being deleted. */
   Optional<Namespace> findCreated() {
     return (spec.namespaces().existing() ? Optional.<Namespace>empty() : get())
-        .filter(
-            namespace ->
-                !namespace.isMarkedForDeletion()
-                    && spec.name()
-                        .equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR)));
+        .filter(namespace ->
+            !namespace.isMarkedForDeletion()
+                && spec.name().equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR)));
   }
 
   /**

@@ -95,10 +95,9 @@ record Observed(Names names, List<Resource> resources, List<PersistentVolumeClai
   /** Returns the claims whose names a plan gives to its nodes, also to removed ones. */
   List<PersistentVolumeClaim> claimsOf(ClusterPlan plan) {
     return claims.stream()
-        .filter(
-            claim ->
-                plan.workloads().stream()
-                    .anyMatch(nodes -> names.isClaim(claim.getMetadata().getName(), nodes.role())))
+        .filter(claim ->
+            plan.workloads().stream()
+                .anyMatch(nodes -> names.isClaim(claim.getMetadata().getName(), nodes.role())))
         .toList();
   }
 

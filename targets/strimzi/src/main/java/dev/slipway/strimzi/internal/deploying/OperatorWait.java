@@ -91,11 +91,10 @@ final class OperatorWait {
         Stream.concat(
                 applied.stream().map(resource -> Completion.of(resource, watch.current(resource))),
                 PodNames.nodes(plan).stream()
-                    .map(
-                        node ->
-                            pods.containsKey(node) && PodHealth.isReady(pods.get(node))
-                                ? Completion.DONE
-                                : Completion.waiting("pod " + node + " isn't ready")))
+                    .map(node ->
+                        pods.containsKey(node) && PodHealth.isReady(pods.get(node))
+                            ? Completion.DONE
+                            : Completion.waiting("pod " + node + " isn't ready")))
             .toList();
     Completion now = Completion.of(parts.stream());
     if (now.state() == Completion.State.REFUSED && retry.passed()) {

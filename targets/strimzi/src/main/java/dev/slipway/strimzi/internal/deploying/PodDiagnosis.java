@@ -65,10 +65,9 @@ record PodDiagnosis(KubernetesClient client, String namespace) {
             ? events.stream()
                 .flatMap(event -> MissingStorageClass.in(event).stream())
                 .findFirst()
-                .map(
-                    fix ->
-                        fix
-                            + ". The operator can't change the storage of a new cluster, so first delete that with its unbound claims")
+                .map(fix ->
+                    fix
+                        + ". The operator can't change the storage of a new cluster, so first delete that with its unbound claims")
             : Optional.empty(),
         events.stream().filter(event -> "Warning".equals(event.getType())).toList());
   }
@@ -124,11 +123,10 @@ record PodDiagnosis(KubernetesClient client, String namespace) {
 
   private static Stream<ContainerStatus> containers(Pod pod) {
     return Stream.ofNullable(pod.getStatus())
-        .flatMap(
-            status ->
-                Stream.concat(
-                    status.getInitContainerStatuses().stream(),
-                    status.getContainerStatuses().stream()));
+        .flatMap(status ->
+            Stream.concat(
+                status.getInitContainerStatuses().stream(),
+                status.getContainerStatuses().stream()));
   }
 
   /** Returns the name of the first container that isn't ready. */

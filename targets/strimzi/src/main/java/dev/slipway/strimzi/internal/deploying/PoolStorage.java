@@ -54,9 +54,8 @@ public final class PoolStorage {
       return Optional.of(StorageSpec.ephemeral());
     }
     return Optional.ofNullable(volume.path("size").textValue())
-        .map(
-            size ->
-                new StorageSpec.Persistent(
-                    DataSize.of(size), Optional.ofNullable(volume.path("class").textValue())));
+        .map(size ->
+            new StorageSpec.Persistent(
+                DataSize.of(size), Optional.ofNullable(volume.path("class").textValue())));
   }
 }

@@ -196,10 +196,9 @@ final class ResourceDifference {
     Map<FieldPath, String> after = content(resource);
     List<Cause> fields =
         fields(before, after, isAsApplied).stream()
-            .<Cause>map(
-                path ->
-                    ValueChange.of(ValueChange.Kind.FIELD, path, before.get(path), after.get(path))
-                        .maskedIf(isSecret(path)))
+            .<Cause>map(path ->
+                ValueChange.of(ValueChange.Kind.FIELD, path, before.get(path), after.get(path))
+                    .maskedIf(isSecret(path)))
             .toList();
     return fields.isEmpty()
         ? otherReason(live.get(), isAsApplied)
@@ -314,12 +313,8 @@ final class ResourceDifference {
 
   private Stream<ChangeItem> removals(Kind kind, ChangeReason consequence) {
     return obsolete(kind).stream()
-        .map(
-            resource ->
-                ChangeItem.of(
-                    Action.REMOVE,
-                    subject(resource),
-                    ChangeReason.UNSPECIFIED.of(),
-                    consequence.of()));
+        .map(resource ->
+            ChangeItem.of(
+                Action.REMOVE, subject(resource), ChangeReason.UNSPECIFIED.of(), consequence.of()));
   }
 }

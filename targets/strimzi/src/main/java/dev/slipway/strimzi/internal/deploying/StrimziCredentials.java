@@ -92,9 +92,8 @@ record StrimziCredentials(KubernetesClient client, ClusterPlan plan, UserSecrets
                 .flatMap(security -> security.listeners().stream())
                 .flatMap(listener -> listener.certificate().stream())
                 .map(this::secret)
-                .map(
-                    data ->
-                        data.getOrDefault("ca.crt", "") + "\n" + data.getOrDefault("tls.crt", ""))
+                .map(data ->
+                    data.getOrDefault("ca.crt", "") + "\n" + data.getOrDefault("tls.crt", ""))
                 .collect(Collectors.joining("\n")));
   }
 

@@ -46,9 +46,8 @@ record AuthenticationReader(Field kafka, Field authentication) {
 
   private Optional<String> ownClientsCa() {
     return Optional.of(ResourceSelection.name(kafka) + "-clients-ca-cert")
-        .filter(
-            secret ->
-                kafka.get("spec", "clientsCa", "generateCertificateAuthority").consume("false"));
+        .filter(secret ->
+            kafka.get("spec", "clientsCa", "generateCertificateAuthority").consume("false"));
   }
 
   private Optional<OAuthSpec> provider() {
@@ -116,10 +115,9 @@ record AuthenticationReader(Field kafka, Field authentication) {
             "true".equals(options.remove("oauth.check.audience"))));
     options
         .keySet()
-        .removeIf(
-            name ->
-                name.startsWith("unsecuredLogin")
-                    || (ca.isPresent() && name.startsWith("oauth.ssl.truststore.")));
+        .removeIf(name ->
+            name.startsWith("unsecuredLogin")
+                || (ca.isPresent() && name.startsWith("oauth.ssl.truststore.")));
     if (options.isEmpty()) {
       login.skip();
     } else {

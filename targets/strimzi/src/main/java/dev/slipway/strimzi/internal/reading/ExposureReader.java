@@ -95,16 +95,12 @@ record ExposureReader(
     Optional<String> found =
         candidates.stream()
             .filter(text -> text.contains(HostSource.Template.ID))
-            .filter(
-                text ->
-                    IntStream.range(0, values.size())
-                        .allMatch(
-                            i ->
-                                values
-                                    .get(i)
-                                    .is(
-                                        text.replace(
-                                            HostSource.Template.ID, brokerIds.get(i).toString()))))
+            .filter(text ->
+                IntStream.range(0, values.size())
+                    .allMatch(i ->
+                        values
+                            .get(i)
+                            .is(text.replace(HostSource.Template.ID, brokerIds.get(i).toString()))))
             .findFirst();
     found.ifPresent(text -> values.forEach(Field::skip));
     return found;
@@ -257,12 +253,10 @@ record ExposureReader(
         hostTemplate()
             .or(() -> template(hosts))
             .map(unnamed::hostTemplate)
-            .orElseGet(
-                () ->
-                    hosts.isEmpty()
-                        ? unnamed
-                        : unnamed.hosts(
-                            hosts.stream().map(Field::required).toArray(String[]::new)));
+            .orElseGet(() ->
+                hosts.isEmpty()
+                    ? unnamed
+                    : unnamed.hosts(hosts.stream().map(Field::required).toArray(String[]::new)));
     Optional<Field> bootstrap = bootstrapHost(listener);
     if (bootstrap.isPresent()) {
       option("createBootstrapService").skip();
@@ -309,10 +303,9 @@ record ExposureReader(
     Field options = listener.get("configuration");
     return options.get("bootstrap", "alternativeNames").items().stream()
         .reduce((earlier, last) -> last)
-        .filter(
-            name ->
-                listener.get("type").is("loadbalancer")
-                    && !options.get("createBootstrapService").is("false"))
+        .filter(name ->
+            listener.get("type").is("loadbalancer")
+                && !options.get("createBootstrapService").is("false"))
         .filter(name -> name.peek().orElse("").matches("[a-z0-9.-]*[a-z][a-z0-9.-]*"));
   }
 

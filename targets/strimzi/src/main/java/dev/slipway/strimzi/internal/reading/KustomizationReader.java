@@ -101,9 +101,8 @@ final class KustomizationReader {
       }
     }
     if (keys.path("namespace").isTextual()) {
-      files.replaceAll(
-          (identity, source) ->
-              new SourceFile(source.path(), Optional.of(keys.path("namespace").asText())));
+      files.replaceAll((identity, source) ->
+          new SourceFile(source.path(), Optional.of(keys.path("namespace").asText())));
     }
     List<String> changes =
         keys.propertyStream()

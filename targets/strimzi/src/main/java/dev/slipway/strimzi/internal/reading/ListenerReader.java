@@ -174,22 +174,21 @@ final class ListenerReader {
    */
   List<ListenerSecuritySpec> security(boolean isOpen) {
     List<ListenerSecuritySpec> read = new ArrayList<>();
-    ofClients.forEach(
-        (name, listener) -> {
-          ListenerSecuritySpec.Builder options = ListenerSecuritySpec.builder().name(name);
-          if (!isOpen) {
-            new AuthenticationReader(kafka, listener.get("authentication")).read(options);
-          }
-          readEncryption(listener, options);
-          ListenerSecuritySpec built = listener.guarded(options::build);
-          if (hasFurtherIssuer(built, read)) {
-            listener
-                .get("authentication", "type")
-                .omit(
-                    "the users belong to the first provider or CA, so this one has none; add issuer(...) to its users");
-          }
-          read.add(built);
-        });
+    ofClients.forEach((name, listener) -> {
+      ListenerSecuritySpec.Builder options = ListenerSecuritySpec.builder().name(name);
+      if (!isOpen) {
+        new AuthenticationReader(kafka, listener.get("authentication")).read(options);
+      }
+      readEncryption(listener, options);
+      ListenerSecuritySpec built = listener.guarded(options::build);
+      if (hasFurtherIssuer(built, read)) {
+        listener
+            .get("authentication", "type")
+            .omit(
+                "the users belong to the first provider or CA, so this one has none; add issuer(...) to its users");
+      }
+      read.add(built);
+    });
     read.removeIf(
         options -> options.equals(ListenerSecuritySpec.builder().name(options.name()).build()));
     return read;

@@ -60,19 +60,16 @@ record NodeOptionsReader(String place, SettingsReader settings) {
     if (!user.get("runAsUser").peek().equals(Optional.of("0"))) {
       user.get("runAsUser")
           .number(1)
-          .ifPresent(
-              id -> {
-                layout.userId(id);
-                Stream.of("runAsGroup", "fsGroup")
-                    .forEach(key -> user.get(key).consume(id.toString()));
-              });
+          .ifPresent(id -> {
+            layout.userId(id);
+            Stream.of("runAsGroup", "fsGroup").forEach(key -> user.get(key).consume(id.toString()));
+          });
     }
     user.get("runAsGroup")
         .peek()
-        .filter(
-            group ->
-                !user.get("runAsUser").peek().equals(Optional.of(group))
-                    && user.get("fsGroup").consume(group))
+        .filter(group ->
+            !user.get("runAsUser").peek().equals(Optional.of(group))
+                && user.get("fsGroup").consume(group))
         .flatMap(group -> user.get("runAsGroup").number(0))
         .ifPresent(options::groupId);
     builder.layout(layout.build());
@@ -80,14 +77,13 @@ record NodeOptionsReader(String place, SettingsReader settings) {
         .apply("persistentVolumeClaim")
         .get("metadata", "annotations")
         .entries()
-        .forEach(
-            (key, annotation) -> {
-              if (key.startsWith("slipway.dev/")) {
-                annotation.skip();
-              } else {
-                options.claimAnnotation(key, annotation.required());
-              }
-            });
+        .forEach((key, annotation) -> {
+          if (key.startsWith("slipway.dev/")) {
+            annotation.skip();
+          } else {
+            options.claimAnnotation(key, annotation.required());
+          }
+        });
     builder.pod(options.build());
   }
 

@@ -28,17 +28,16 @@ record PeerReader(String namespace) {
     listeners.forEach((name, listener) -> peers.put(name, peers(name, listener)));
     NetworkPolicySpec.Builder policies = NetworkPolicySpec.builder();
     boolean restrictsClient = !peers.getOrDefault("client", List.of()).isEmpty();
-    listeners.forEach(
-        (name, listener) -> {
-          List<NetworkPeerSpec> own = peers.getOrDefault(name, List.of());
-          own.forEach(policies::client);
-          if (own.isEmpty() && restrictsClient && listener.get("type").is("internal")) {
-            listener
-                .get("type")
-                .omit(
-                    "the listener has no peers of its own, so it gets those of the listener client; add its peers to networkPolicies(...)");
-          }
-        });
+    listeners.forEach((name, listener) -> {
+      List<NetworkPeerSpec> own = peers.getOrDefault(name, List.of());
+      own.forEach(policies::client);
+      if (own.isEmpty() && restrictsClient && listener.get("type").is("internal")) {
+        listener
+            .get("type")
+            .omit(
+                "the listener has no peers of its own, so it gets those of the listener client; add its peers to networkPolicies(...)");
+      }
+    });
     return Optional.of(policies.build())
         .filter(read -> restrictsBrokers || !read.clients().isEmpty());
   }
@@ -91,14 +90,13 @@ record PeerReader(String namespace) {
     }
     peer.get("namespaceSelector", "matchLabels")
         .entries()
-        .forEach(
-            (key, value) -> {
-              if (key.equals(NetworkPeers.NAMESPACE_NAME)) {
-                read.namespace(value.required());
-              } else {
-                read.namespaceLabel(key, value.required());
-              }
-            });
+        .forEach((key, value) -> {
+          if (key.equals(NetworkPeers.NAMESPACE_NAME)) {
+            read.namespace(value.required());
+          } else {
+            read.namespaceLabel(key, value.required());
+          }
+        });
     return read.build();
   }
 }

@@ -37,29 +37,27 @@ record RenderingChecks(List<Kustomization> overlays, List<Path> plainFiles) {
           .forEach(file -> byFile.computeIfAbsent(file, none -> new ArrayList<>()).add(overlay));
     }
     Set<List<Path>> compared = new HashSet<>();
-    byFile.forEach(
-        (file, users) -> {
-          if (users.size() > 1
-              && compared.add(users.stream().map(Kustomization::file).toList())
-              && !users.stream().allMatch(isNamed)
-              && differ(users)) {
-            throw new IllegalArgumentException(
-                file
-                    + ": "
-                    + users.size()
-                    + " overlays include this file, but a specification describes one environment\n  fix: read one of these: "
-                    + ShortList.of(users.stream().map(RenderingChecks::source).toList(), MAX_NAMES)
-                    + otherSources(users.stream().map(RenderingChecks::source).toList()));
-          }
-        });
+    byFile.forEach((file, users) -> {
+      if (users.size() > 1
+          && compared.add(users.stream().map(Kustomization::file).toList())
+          && !users.stream().allMatch(isNamed)
+          && differ(users)) {
+        throw new IllegalArgumentException(
+            file
+                + ": "
+                + users.size()
+                + " overlays include this file, but a specification describes one environment\n  fix: read one of these: "
+                + ShortList.of(users.stream().map(RenderingChecks::source).toList(), MAX_NAMES)
+                + otherSources(users.stream().map(RenderingChecks::source).toList()));
+      }
+    });
   }
 
   private static boolean differ(List<Kustomization> overlays) {
     return overlays.stream()
-        .anyMatch(
-            overlay ->
-                overlay.obstacle().isPresent()
-                    || !overlay.files().keySet().equals(overlays.get(0).files().keySet()));
+        .anyMatch(overlay ->
+            overlay.obstacle().isPresent()
+                || !overlay.files().keySet().equals(overlays.get(0).files().keySet()));
   }
 
   void requirePlainOverlays() {

@@ -116,12 +116,11 @@ public final class ResourceReader {
     kafka
         .get("metadata", "labels")
         .entries()
-        .forEach(
-            (key, value) -> {
-              if (!key.matches("(app\\.kubernetes\\.io|slipway\\.dev|strimzi\\.io)/.*")) {
-                cluster.label(key, value.required());
-              }
-            });
+        .forEach((key, value) -> {
+          if (!key.matches("(app\\.kubernetes\\.io|slipway\\.dev|strimzi\\.io)/.*")) {
+            cluster.label(key, value.required());
+          }
+        });
     KafkaSpec.Builder builder = KafkaSpec.builder();
     List<Integer> ids = nodes(builder);
     String version =
@@ -165,15 +164,14 @@ public final class ResourceReader {
     resource
         .get("metadata", "annotations")
         .entries()
-        .forEach(
-            (key, value) -> {
-              if (key.startsWith("strimzi.io/")
-                  && !PLAIN_ANNOTATION.matcher(key + "=" + value.peek().orElse("")).matches()) {
-                value
-                    .unread()
-                    .forEach(field -> field.omit("the resource is read without this annotation"));
-              }
-            });
+        .forEach((key, value) -> {
+          if (key.startsWith("strimzi.io/")
+              && !PLAIN_ANNOTATION.matcher(key + "=" + value.peek().orElse("")).matches()) {
+            value
+                .unread()
+                .forEach(field -> field.omit("the resource is read without this annotation"));
+          }
+        });
   }
 
   /** Reads the quorum and the brokers, and returns the ids of the brokers. */
@@ -206,21 +204,20 @@ public final class ResourceReader {
             builder.brokers(count),
             first == 0 ? OptionalInt.empty() : OptionalInt.of(first));
     if (usesZooKeeper) {
-      cluster.zookeeper(
-          zookeeper -> {
-            servers.get("image").text().ifPresent(zookeeper::image);
-            zookeeper
-                .servers(replicas(servers, ZooKeeperSpec.MOST_SERVERS))
-                .settings(settings.ofZooKeeper(servers.get("config")));
-            new NodeOptionsReader("zookeeper", settings)
-                .read(
-                    List.of(servers),
-                    servers,
-                    "zookeeperContainer",
-                    names.labelsOfPods(true),
-                    zookeeper,
-                    OptionalInt.empty());
-          });
+      cluster.zookeeper(zookeeper -> {
+        servers.get("image").text().ifPresent(zookeeper::image);
+        zookeeper
+            .servers(replicas(servers, ZooKeeperSpec.MOST_SERVERS))
+            .settings(settings.ofZooKeeper(servers.get("config")));
+        new NodeOptionsReader("zookeeper", settings)
+            .read(
+                List.of(servers),
+                servers,
+                "zookeeperContainer",
+                names.labelsOfPods(true),
+                zookeeper,
+                OptionalInt.empty());
+      });
     } else if (isCombined) {
       cluster.quorum(new CombinedKraft());
     } else {
@@ -230,16 +227,15 @@ public final class ResourceReader {
               .filter(own -> own != ControllerPlan.FIRST_ID)
               .filter(own -> own >= first + count || own + controllers <= first)
               .findAny();
-      cluster.kraft(
-          kraft ->
-              new NodeOptionsReader("kraft", settings)
-                  .read(
-                      specs(ofControllers),
-                      brokers,
-                      "kafkaContainer",
-                      labels(ofControllers),
-                      kraft.controllers(controllers),
-                      id));
+      cluster.kraft(kraft ->
+          new NodeOptionsReader("kraft", settings)
+              .read(
+                  specs(ofControllers),
+                  brokers,
+                  "kafkaContainer",
+                  labels(ofControllers),
+                  kraft.controllers(controllers),
+                  id));
       if (ofControllers.stream().noneMatch(ofBrokers::contains)) {
         omitAntiAffinity(ofBrokers.get(0), ofControllers);
       }
@@ -272,10 +268,9 @@ public final class ResourceReader {
     Field pod = ofBrokers.get("spec", "template", "pod").or(brokers.get("template", "pod"));
     new PodTemplateReader(pod.get("metadata"), pod, labels(ofControllers))
         .requiredAntiAffinity()
-        .forEach(
-            rule ->
-                rule.omit(
-                    "anti-affinity applies among the nodes of one role, so a broker and a controller can share a Kubernetes node"));
+        .forEach(rule ->
+            rule.omit(
+                "anti-affinity applies among the nodes of one role, so a broker and a controller can share a Kubernetes node"));
   }
 
   /** Returns the labels of the pods of the first pool. */
@@ -379,11 +374,10 @@ public final class ResourceReader {
       UserReader reader = new UserReader(names, brokers.get("authorization"));
       boolean isOpen = !listeners.authenticates() && reader.isOpen(read);
       List<ListenerSecuritySpec> options = listeners.security(isOpen);
-      cluster.security(
-          security -> {
-            options.forEach(security.allowAnonymous(isOpen)::listener);
-            reader.read(read, options, listeners.admitsAnonymous(), isOpen, security);
-          });
+      cluster.security(security -> {
+        options.forEach(security.allowAnonymous(isOpen)::listener);
+        reader.read(read, options, listeners.admitsAnonymous(), isOpen, security);
+      });
     }
   }
 
@@ -403,15 +397,14 @@ public final class ResourceReader {
       rules
           .get("name")
           .as(name -> name)
-          .ifPresent(
-              name -> {
-                monitoring.rulesConfigMap(name);
-                rules
-                    .get("key")
-                    .text()
-                    .filter(key -> !key.equals(ExporterRules.DEFAULT_KEY))
-                    .ifPresent(monitoring::rulesKey);
-              });
+          .ifPresent(name -> {
+            monitoring.rulesConfigMap(name);
+            rules
+                .get("key")
+                .text()
+                .filter(key -> !key.equals(ExporterRules.DEFAULT_KEY))
+                .ifPresent(monitoring::rulesKey);
+          });
     } else {
       ofKafka.omit("the nodes export the metrics of Slipway's rules");
     }

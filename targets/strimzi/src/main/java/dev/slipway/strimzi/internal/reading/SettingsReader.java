@@ -100,19 +100,17 @@ final class SettingsReader {
     Map<String, String> settings = new TreeMap<>();
     config
         .entries()
-        .forEach(
-            (key, value) -> {
-              if (isIgnored.test(key)) {
-                value.note("the operator ignores this setting");
-              } else if (value.isList()) {
-                value.skip();
-                settings.put(
-                    key,
-                    value.items().stream().map(Field::required).collect(Collectors.joining(",")));
-              } else {
-                settings.put(key, value.required());
-              }
-            });
+        .forEach((key, value) -> {
+          if (isIgnored.test(key)) {
+            value.note("the operator ignores this setting");
+          } else if (value.isList()) {
+            value.skip();
+            settings.put(
+                key, value.items().stream().map(Field::required).collect(Collectors.joining(",")));
+          } else {
+            settings.put(key, value.required());
+          }
+        });
     return settings;
   }
 }

@@ -40,11 +40,10 @@ final class StorageReader {
       }
       volumes.stream()
           .filter(volume -> !volume.equals(kept))
-          .forEach(
-              further ->
-                  further
-                      .field()
-                      .omit("Slipway supports only one volume for each node, which is " + storage));
+          .forEach(further ->
+              further
+                  .field()
+                  .omit("Slipway supports only one volume for each node, which is " + storage));
     }
     return Optional.of(storage);
   }

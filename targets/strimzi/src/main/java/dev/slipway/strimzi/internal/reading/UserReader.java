@@ -79,9 +79,8 @@ final class UserReader {
     boolean hasOtherCa = listeners.stream().anyMatch(listener -> listener.clientCa().isPresent());
     boolean hasOwnCa =
         listeners.stream()
-            .anyMatch(
-                listener ->
-                    listener.authentication().equals(Optional.of(Authentication.MUTUAL_TLS)));
+            .anyMatch(listener ->
+                listener.authentication().equals(Optional.of(Authentication.MUTUAL_TLS)));
     boolean hasProvider = listeners.stream().anyMatch(listener -> listener.oauth().isPresent());
     Set<String> known = new HashSet<>();
     for (Field user : users) {
@@ -117,19 +116,17 @@ final class UserReader {
           .acl(acl -> acl.group("*").allow(AclSpec.Operation.ALL))
           .acl(acl -> acl.transactionalId("*").allow(AclSpec.Operation.ALL));
     }
-    superUsers.forEach(
-        (principal, entry) -> {
-          boolean isSubject = Principals.distinguishedName(principal).isPresent();
-          if (known.contains(principal)) {
-            entry.note(
-                "this entry has no effect, since the principal of that KafkaUser begins with CN=");
-          } else if (isSubject ? hasOtherCa : hasProvider) {
-            security.user(superUser(principal, isSubject));
-          } else {
-            entry.omit(
-                "this super user is left out, since it has no KafkaUser with that principal");
-          }
-        });
+    superUsers.forEach((principal, entry) -> {
+      boolean isSubject = Principals.distinguishedName(principal).isPresent();
+      if (known.contains(principal)) {
+        entry.note(
+            "this entry has no effect, since the principal of that KafkaUser begins with CN=");
+      } else if (isSubject ? hasOtherCa : hasProvider) {
+        security.user(superUser(principal, isSubject));
+      } else {
+        entry.omit("this super user is left out, since it has no KafkaUser with that principal");
+      }
+    });
   }
 
   private static UserSpec superUser(String principal, boolean isSubject) {

@@ -66,15 +66,14 @@ public final class YamlDocuments {
   static JsonNode document(Path file) throws IOException {
     YamlDocuments documents =
         new YamlDocuments(file.toString(), UserText.read(file), new YamlNodes());
-    return documents.read(
-        () -> {
-          while (documents.events.hasNext()) {
-            if (documents.events.next() instanceof NodeEvent first) {
-              return documents.node(first, 0, line(first), false);
-            }
-          }
-          return NullNode.getInstance();
-        });
+    return documents.read(() -> {
+      while (documents.events.hasNext()) {
+        if (documents.events.next() instanceof NodeEvent first) {
+          return documents.node(first, 0, line(first), false);
+        }
+      }
+      return NullNode.getInstance();
+    });
   }
 
   /**
@@ -212,14 +211,13 @@ public final class YamlDocuments {
                 : sequence(level, line, hasResources);
     ((NodeEvent) event)
         .getAnchor()
-        .ifPresent(
-            anchor -> {
-              anchors.put(
-                  anchor.getValue(),
-                  new Anchored(node, nodes.size().minus(before), deepestLevel - level));
-              anchorsAndAliases++;
-              count(new Size(1, anchor.getValue().length()), level);
-            });
+        .ifPresent(anchor -> {
+          anchors.put(
+              anchor.getValue(),
+              new Anchored(node, nodes.size().minus(before), deepestLevel - level));
+          anchorsAndAliases++;
+          count(new Size(1, anchor.getValue().length()), level);
+        });
     deepestLevel = Math.max(deepestLevel, deepestBefore);
     return node;
   }
@@ -278,11 +276,10 @@ public final class YamlDocuments {
                 "each key once, and --- between resources");
       }
     }
-    merged.forEach(
-        defaults ->
-            defaults
-                .properties()
-                .forEach(field -> fields.putIfAbsent(field.getKey(), field.getValue())));
+    merged.forEach(defaults ->
+        defaults
+            .properties()
+            .forEach(field -> fields.putIfAbsent(field.getKey(), field.getValue())));
     return fields;
   }
 

@@ -72,9 +72,8 @@ public final class YamlFiles {
             .filter(one -> !reader.isIncluded(one) && (!one.isComponent() || isNamed(one)))
             .toList();
     Map<Path, SourceFile> files = new HashMap<>();
-    roots.forEach(
-        root ->
-            root.files().forEach((identity, file) -> files.merge(identity, file, SourceFile::or)));
+    roots.forEach(root ->
+        root.files().forEach((identity, file) -> files.merge(identity, file, SourceFile::or)));
     plainFiles.keySet().removeAll(files.keySet());
     plainFiles.forEach(
         (identity, file) -> files.put(identity, new SourceFile(file, Optional.empty())));

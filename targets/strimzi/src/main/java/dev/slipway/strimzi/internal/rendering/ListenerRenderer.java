@@ -43,9 +43,8 @@ public record ListenerRenderer(ClusterPlan plan, ListenerPlan listener) {
     Optional<Json> certificate =
         security
             .flatMap(ListenerSecuritySpec::certificate)
-            .map(
-                name ->
-                    object("secretName", name).put("certificate", "tls.crt").put("key", "tls.key"));
+            .map(name ->
+                object("secretName", name).put("certificate", "tls.crt").put("key", "tls.key"));
     Json configuration =
         object("brokerCertChainAndKey", certificate)
             .put(

@@ -48,10 +48,9 @@ final class MetricsRules {
             .map(rules -> rules.replaceAll("(?m)^.* # not under Strimzi # needs no restart\n", ""))
             .map(rules -> rules.replace(" # needs no restart\n", "\n"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new MissingProviderException(
-                        "the rules of the JMX exporter", "dev.slipway:slipway-monitoring"));
+            .orElseThrow(() ->
+                new MissingProviderException(
+                    "the rules of the JMX exporter", "dev.slipway:slipway-monitoring"));
     return plan.servers().isEmpty()
         ? Map.of(KAFKA, ofKafka)
         : Map.of(KAFKA, ofKafka, ZOOKEEPER, OF_SERVERS);

@@ -34,9 +34,8 @@ final class Refusals {
 
   /** Refuses an option if it is specified. */
   void requireAbsent(String place, Optional<?> value, String reason) {
-    value.ifPresent(
-        specified ->
-            add(place, specified, "This option isn't supported, since " + reason + ".", LEAVE_OUT));
+    value.ifPresent(specified ->
+        add(place, specified, "This option isn't supported, since " + reason + ".", LEAVE_OUT));
   }
 
   List<Problem> problems() {

@@ -84,16 +84,15 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
   }
 
   private void checkOwnKeys(String place, Map<String, String> entries) {
-    entries.forEach(
-        (key, value) -> {
-          if (key.startsWith("strimzi.io/")) {
-            refusals.add(
-                place + "[" + key + "]",
-                value,
-                "Keys that begin with strimzi.io/ are reserved, since they control the operator.",
-                "leave this key out");
-          }
-        });
+    entries.forEach((key, value) -> {
+      if (key.startsWith("strimzi.io/")) {
+        refusals.add(
+            place + "[" + key + "]",
+            value,
+            "Keys that begin with strimzi.io/ are reserved, since they control the operator.",
+            "leave this key out");
+      }
+    });
   }
 
   private void checkQuorum() {
@@ -169,25 +168,21 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
 
   private void checkSettings(
       String place, Map<String, String> settings, Predicate<String> isIgnored) {
-    settings.forEach(
-        (key, value) -> {
-          String at = place + ".settings[" + key + "]";
-          if (isIgnored.test(key)) {
-            refusals.add(
-                at,
-                Secrets.masked(key, value),
-                "Strimzi ignores this setting.",
-                Refusals.LEAVE_OUT);
-          } else if (Secrets.isSecret(key)
-              && !key.startsWith("config.providers")
-              && !value.startsWith("${")) {
-            refusals.add(
-                at,
-                Secrets.MASK,
-                "The value is a secret, and Strimzi writes settings into ConfigMaps as plain text.",
-                "refer to the value by a configuration provider of Kafka");
-          }
-        });
+    settings.forEach((key, value) -> {
+      String at = place + ".settings[" + key + "]";
+      if (isIgnored.test(key)) {
+        refusals.add(
+            at, Secrets.masked(key, value), "Strimzi ignores this setting.", Refusals.LEAVE_OUT);
+      } else if (Secrets.isSecret(key)
+          && !key.startsWith("config.providers")
+          && !value.startsWith("${")) {
+        refusals.add(
+            at,
+            Secrets.MASK,
+            "The value is a secret, and Strimzi writes settings into ConfigMaps as plain text.",
+            "refer to the value by a configuration provider of Kafka");
+      }
+    });
   }
 
   private void checkImage(String place, Optional<String> image) {

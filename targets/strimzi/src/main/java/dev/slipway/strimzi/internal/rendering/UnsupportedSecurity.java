@@ -48,22 +48,20 @@ public record UnsupportedSecurity(Names names, SecuritySpec security, Refusals r
     tokens(place, listener.authentication());
     listener
         .clientCa()
-        .ifPresent(
-            name ->
-                refusals.add(
-                    place + "clientCa",
-                    name,
-                    "Under Strimzi, a certificate of that CA could have the subject of a node or of a super user.",
-                    "use KubernetesTarget, or certificates that the operator issues"));
+        .ifPresent(name ->
+            refusals.add(
+                place + "clientCa",
+                name,
+                "Under Strimzi, a certificate of that CA could have the subject of a node or of a super user.",
+                "use KubernetesTarget, or certificates that the operator issues"));
     listener
         .oauth()
-        .ifPresent(
-            provider ->
-                refusals.add(
-                    place + "oauth",
-                    provider.issuer(),
-                    "Under Strimzi, a token could have the name of a node or of a super user.",
-                    "use KubernetesTarget, or SCRAM_SHA_512"));
+        .ifPresent(provider ->
+            refusals.add(
+                place + "oauth",
+                provider.issuer(),
+                "Under Strimzi, a token could have the name of a node or of a super user.",
+                "use KubernetesTarget, or SCRAM_SHA_512"));
     listener.certificate().ifPresent(name -> checkSecret(place + "certificate", name, true));
     listener.issuer().ifPresent(name -> refuseIssuer(place + "issuer", name));
     listener.clusterIssuer().ifPresent(name -> refuseIssuer(place + "clusterIssuer", name));
@@ -75,11 +73,9 @@ public record UnsupportedSecurity(Names names, SecuritySpec security, Refusals r
         || (isCertificate
             && (names.isAdmin(name)
                 || security.users().stream()
-                    .anyMatch(
-                        user ->
-                            user.name().equals(name)
-                                && !user.authentication()
-                                    .equals(Optional.of(Authentication.NONE)))))) {
+                    .anyMatch(user ->
+                        user.name().equals(name)
+                            && !user.authentication().equals(Optional.of(Authentication.NONE)))))) {
       refusals.add(
           place,
           name,

@@ -138,10 +138,8 @@ public record Resource(Kind kind, ObjectNode json, Set<String> foreignFields) {
         .valueStream()
         .filter(condition -> condition.path("type").asText().equals(type))
         .filter(condition -> condition.path("status").asText().equals(status ? "True" : "False"))
-        .map(
-            condition ->
-                new Condition(
-                    condition.path("reason").asText(), condition.path("message").asText()));
+        .map(condition ->
+            new Condition(condition.path("reason").asText(), condition.path("message").asText()));
   }
 
   public boolean is(String type) {

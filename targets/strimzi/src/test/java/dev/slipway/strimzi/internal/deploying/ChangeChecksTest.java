@@ -47,14 +47,13 @@ class ChangeChecksTest {
   private static final ClusterSpec SPEC =
       cluster("orders")
           .kraft(quorum -> quorum.controllers(1).storage("2Gi"))
-          .kafka(
-              kafka ->
-                  kafka
-                      .brokers(2)
-                      .storage("2Gi")
-                      .topic(
-                          "audit",
-                          topic -> topic.partitions(2).replicas(2).setting("retention.ms", "5")))
+          .kafka(kafka ->
+              kafka
+                  .brokers(2)
+                  .storage("2Gi")
+                  .topic(
+                      "audit",
+                      topic -> topic.partitions(2).replicas(2).setting("retention.ms", "5")))
           .build();
   private static final ClusterSpec SECURED =
       cluster(SPEC)
@@ -278,15 +277,12 @@ class ChangeChecksTest {
     ExistingEntities entities = new ExistingEntities(difference(SECURED));
     ClusterSpec inKafka =
         cluster(SECURED)
-            .secured(
-                security ->
-                    security
-                        .user("bob", user -> {})
-                        .user("acls", user -> user.authentication(Authentication.NONE))
-                        .quota(quota -> quota.user("eve").limit("request_percentage", "1"))
-                        .quota(
-                            quota ->
-                                quota.user(QuotaSpec.DEFAULT).limit("request_percentage", "1")))
+            .secured(security ->
+                security
+                    .user("bob", user -> {})
+                    .user("acls", user -> user.authentication(Authentication.NONE))
+                    .quota(quota -> quota.user("eve").limit("request_percentage", "1"))
+                    .quota(quota -> quota.user(QuotaSpec.DEFAULT).limit("request_percentage", "1")))
             .build();
 
     assertThat(entities.startsUserOperator()).isTrue();
@@ -300,11 +296,10 @@ class ChangeChecksTest {
   @Test
   void adoptsTopicOnlyWithAllItsSettings() {
     ClusterSpec inKafka =
-        with(
-            kafka ->
-                kafka
-                    .topic("audit", topic -> topic.setting("retention.bytes", "-1"))
-                    .topic("other", topic -> topic.setting("segment.ms", "1")));
+        with(kafka ->
+            kafka
+                .topic("audit", topic -> topic.setting("retention.bytes", "-1"))
+                .topic("other", topic -> topic.setting("segment.ms", "1")));
     BooleanSupplier adopts = () -> new ExistingEntities(difference(SPEC)).mayAdoptTopics();
     assertThat(adopts.getAsBoolean()).isFalse();
     live.addAll(render(SPEC));
@@ -360,11 +355,10 @@ class ChangeChecksTest {
     Function<String, String> check =
         size -> {
           ClusterSpec next = spec.toBuilder().zookeeper(servers -> servers.storage(size)).build();
-          return refusal(
-              () ->
-                  new ChangeChecks(
-                          new ResourceDifference(plan.apply(next), render.apply(next), observed()))
-                      .run(others));
+          return refusal(() ->
+              new ChangeChecks(
+                      new ResourceDifference(plan.apply(next), render.apply(next), observed()))
+                  .run(others));
         };
     plan.apply(spec)
         .workloads()

@@ -35,20 +35,20 @@ class CompletionTest {
       delimiter = '|',
       textBlock =
           """
-      KAFKA | Ready                | True  | ''                               | ''                                                   | DONE
-      KAFKA | NotReady             | True  | Creating                         | Kafka cluster is being deployed                      | WAITING
-      KAFKA | ReconciliationPaused | True  | ''                               | ''                                                   | WAITING
-      KAFKA | NotReady             | True  | FatalProblem                     | Pod is unschedulable or is not starting              | WAITING
-      KAFKA | NotReady             | True  | TimeoutException                 | Exceeded timeout of 300000ms                         | WAITING
-      KAFKA | NotReady             | True  | KubernetesClientException        | the object has been modified                         | WAITING
-      KAFKA | NotReady             | True  | KubernetesClientException        | Service "a" is invalid: port is already allocated    | REFUSED
-      KAFKA | NotReady             | True  | UnsupportedKafkaVersionException | Unsupported Kafka.spec.kafka.version: 3.9.2          | REFUSED
-      KAFKA | NotReady             | True  | InvalidResourceException         | a replication factor above the number of brokers     | REFUSED
-      TOPIC | Ready                | False | KafkaError                       | InvalidConfigurationException: Unknown topic config  | REFUSED
-      TOPIC | Ready                | False | KafkaError                       | TimeoutException: Timed out waiting for a node       | WAITING
-      TOPIC | Ready                | False | NotSupported                     | Decreasing partitions not supported                  | REFUSED
-      USER  | NotReady             | True  | ExecutionException               | InvalidResourceException: ACL rules are configured   | REFUSED
-      """)
+          KAFKA | Ready                | True  | ''                               | ''                                                   | DONE
+          KAFKA | NotReady             | True  | Creating                         | Kafka cluster is being deployed                      | WAITING
+          KAFKA | ReconciliationPaused | True  | ''                               | ''                                                   | WAITING
+          KAFKA | NotReady             | True  | FatalProblem                     | Pod is unschedulable or is not starting              | WAITING
+          KAFKA | NotReady             | True  | TimeoutException                 | Exceeded timeout of 300000ms                         | WAITING
+          KAFKA | NotReady             | True  | KubernetesClientException        | the object has been modified                         | WAITING
+          KAFKA | NotReady             | True  | KubernetesClientException        | Service "a" is invalid: port is already allocated    | REFUSED
+          KAFKA | NotReady             | True  | UnsupportedKafkaVersionException | Unsupported Kafka.spec.kafka.version: 3.9.2          | REFUSED
+          KAFKA | NotReady             | True  | InvalidResourceException         | a replication factor above the number of brokers     | REFUSED
+          TOPIC | Ready                | False | KafkaError                       | InvalidConfigurationException: Unknown topic config  | REFUSED
+          TOPIC | Ready                | False | KafkaError                       | TimeoutException: Timed out waiting for a node       | WAITING
+          TOPIC | Ready                | False | NotSupported                     | Decreasing partitions not supported                  | REFUSED
+          USER  | NotReady             | True  | ExecutionException               | InvalidResourceException: ACL rules are configured   | REFUSED
+          """)
   void judgesOnlyConditionOfPresentGeneration(
       Kind kind,
       String type,

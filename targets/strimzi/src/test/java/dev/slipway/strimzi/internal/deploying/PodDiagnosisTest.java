@@ -15,14 +15,14 @@ class PodDiagnosisTest {
       delimiter = '|',
       textBlock =
           """
-    containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}] | Failed | true
-    initContainerStatuses: [{state: {waiting: {reason: ImagePullBackOff}}}] | Failed | true
-    containerStatuses: [{state: {waiting: {reason: ContainerCreating}}}] | Pulling | false
-    conditions: [{reason: Unschedulable}] | FailedScheduling | true
-    conditions: [{reason: Unschedulable}] | TriggeredScaleUp | false
-    conditions: [{reason: Unschedulable, message: unbound claims}] | FailedScheduling | false
-    conditions: [{reason: Unschedulable, message: unbound claims}] | ProvisioningFailed | true
-    """)
+          containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}] | Failed | true
+          initContainerStatuses: [{state: {waiting: {reason: ImagePullBackOff}}}] | Failed | true
+          containerStatuses: [{state: {waiting: {reason: ContainerCreating}}}] | Pulling | false
+          conditions: [{reason: Unschedulable}] | FailedScheduling | true
+          conditions: [{reason: Unschedulable}] | TriggeredScaleUp | false
+          conditions: [{reason: Unschedulable, message: unbound claims}] | FailedScheduling | false
+          conditions: [{reason: Unschedulable, message: unbound claims}] | ProvisioningFailed | true
+          """)
   void findsStuckPodByStatusAndEvents(String status, String reason, boolean isStuck) {
     Pod pod =
         new KubernetesSerialization()

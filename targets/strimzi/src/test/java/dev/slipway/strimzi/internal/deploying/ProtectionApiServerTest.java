@@ -425,11 +425,10 @@ class ProtectionApiServerTest {
         .contains("audit", YEAR, WEEK);
 
     ClusterSpec moved =
-        spec(
-            kafka ->
-                kafka
-                    .setting(DEFAULT, DAY)
-                    .topic("audit", topic -> topic.partitions(3).setting(RETENTION, MONTH)));
+        spec(kafka ->
+            kafka
+                .setting(DEFAULT, DAY)
+                .topic("audit", topic -> topic.partitions(3).setting(RETENTION, MONTH)));
     ResourceClient client = operator().resources();
     SharedIndexInformer<?> topics = operator().reconcile(Kind.TOPIC);
     try (topics;
@@ -462,11 +461,10 @@ class ProtectionApiServerTest {
     Changes diff = target.diff(spec);
     assertThat(diff.isEmpty()).isTrue();
     assertThat(diff.warnings())
-        .anySatisfy(
-            warning ->
-                assertThat(warning.toString())
-                    .contains("PLAN-160", "kafka.topics[audit]", MONTH, "KafkaTopic")
-                    .doesNotContain("deployApproved"));
+        .anySatisfy(warning ->
+            assertThat(warning.toString())
+                .contains("PLAN-160", "kafka.topics[audit]", MONTH, "KafkaTopic")
+                .doesNotContain("deployApproved"));
     ClusterSpec other = spec(Map.of(), Map.of(RETENTION, DAY, "segment.ms", DAY));
     assertThat(hasRisk(other, Risk.Kind.DELETES_DATA)).isFalse();
     deploy(other);

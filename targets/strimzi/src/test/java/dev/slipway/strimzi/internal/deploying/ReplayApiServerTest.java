@@ -363,11 +363,10 @@ class ReplayApiServerTest {
         "allowVolumeExpansion");
 
     CompletableFuture<Boolean> deletion =
-        begin(
-            () -> {
-              first.delete();
-              return true;
-            });
+        begin(() -> {
+          first.delete();
+          return true;
+        });
     awaitProgress(
         deletion, "waiting until the Strimzi operator has paused the cluster, before deleting it");
     assertThat(operator.resources().list(Kind.POOL)).hasSize(1);
@@ -569,11 +568,10 @@ class ReplayApiServerTest {
     pools.withName("added").delete();
 
     CompletableFuture<Boolean> deletion =
-        begin(
-            () -> {
-              deployment.deleteWithVolumes();
-              return true;
-            });
+        begin(() -> {
+          deployment.deleteWithVolumes();
+          return true;
+        });
     awaitProgress(
         deletion, "waiting until the Strimzi operator has paused the cluster, before deleting it");
     operator.confirmPause();
@@ -589,10 +587,9 @@ class ReplayApiServerTest {
 
     assertThat(operator.resources().claims(Map.of()))
         .singleElement()
-        .matches(
-            claim ->
-                !claim.isMarkedForDeletion()
-                    && claim.getMetadata().getName().equals("data-0-foreign-main-0"));
+        .matches(claim ->
+            !claim.isMarkedForDeletion()
+                && claim.getMetadata().getName().equals("data-0-foreign-main-0"));
     assertFails(FailureCode.DATA_AT_RISK, () -> target.deploy(spec), "data-0-foreign-main-0");
   }
 

@@ -91,11 +91,9 @@ class VolumeGuardTest {
       String intact = kafka.bootstrapServers().split(",", -1)[0];
 
       Until.met(() -> check(logs, intact, closed(), 0).endsWith("a clean shutdown, and starts"));
-      Until.met(
-          () ->
-              check(copy, intact, closed(), 0)
-                  .contains(
-                      "an outdated volume, and waits: it lacks records of: ledger-0 ledger-1 "));
+      Until.met(() ->
+          check(copy, intact, closed(), 0)
+              .contains("an outdated volume, and waits: it lacks records of: ledger-0 ledger-1 "));
       assertThat(check(copy, closed(), intact, 600))
           .endsWith("an outdated volume, and waits: no other broker responds");
     }

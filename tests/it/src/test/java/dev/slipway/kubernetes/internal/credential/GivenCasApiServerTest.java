@@ -65,10 +65,8 @@ class GivenCasApiServerTest {
             .zookeeper(1)
             .kafka(1)
             .listener("corp", 9094)
-            .secured(
-                security ->
-                    security.listener(
-                        "corp", corp -> corp.clientCa(name).issuingCaOnly(issuingCaOnly)))
+            .secured(security ->
+                security.listener("corp", corp -> corp.clientCa(name).issuingCaOnly(issuingCaOnly)))
             .build();
     SecurityPlan plan =
         SecurityPlan.of(Planner.plan(spec, KubernetesFacts.builder().build())).orElseThrow();

@@ -44,12 +44,11 @@ class ProviderKeysTest {
 
       Files.writeString(published, "{\"keys\": [], \"time\": 2}");
 
-      Until.met(
-          () -> {
-            keys.refresh();
-            System.gc();
-            return former.refersTo(null);
-          });
+      Until.met(() -> {
+        keys.refresh();
+        System.gc();
+        return former.refersTo(null);
+      });
     }
   }
 

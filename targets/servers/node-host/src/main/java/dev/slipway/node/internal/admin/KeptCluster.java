@@ -57,15 +57,12 @@ public final class KeptCluster implements AutoCloseable {
     new PartitionAwaiter(client).partitions();
     Set<String> withOwnMinimum = admin.replicas().withOwnMinimum();
     return admin.replicas().partitions().stream()
-        .flatMap(
-            partition ->
-                Stream.of(
-                    partition.topic(),
-                    Integer.toString(partition.partition()),
-                    partition.brokers().stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(",")),
-                    Boolean.toString(withOwnMinimum.contains(partition.topic()))))
+        .flatMap(partition ->
+            Stream.of(
+                partition.topic(),
+                Integer.toString(partition.partition()),
+                partition.brokers().stream().map(String::valueOf).collect(Collectors.joining(",")),
+                Boolean.toString(withOwnMinimum.contains(partition.topic()))))
         .toArray(String[]::new);
   }
 
@@ -110,14 +107,13 @@ public final class KeptCluster implements AutoCloseable {
   public void ensureTopics(Path file, Set<String> withReplicas) throws IOException {
     List<TopicPlan> topics =
         AdminCommands.topics(file).stream()
-            .map(
-                topic ->
-                    new TopicPlan(
-                        topic.name(),
-                        topic.numPartitions(),
-                        topic.replicationFactor(),
-                        withReplicas.contains(topic.name()),
-                        topic.configs()))
+            .map(topic ->
+                new TopicPlan(
+                    topic.name(),
+                    topic.numPartitions(),
+                    topic.replicationFactor(),
+                    withReplicas.contains(topic.name()),
+                    topic.configs()))
             .toList();
     admin.ensureTopics(topics, timeout);
   }
@@ -164,10 +160,8 @@ public final class KeptCluster implements AutoCloseable {
 
   private List<Integer> brokersWithout(String name, String value) {
     return admin.settings(List.of(name), admin.replicas().racks().keySet()).entrySet().stream()
-        .filter(
-            broker ->
-                broker.getValue().values().stream()
-                    .noneMatch(setting -> setting.value().equals(value)))
+        .filter(broker ->
+            broker.getValue().values().stream().noneMatch(setting -> setting.value().equals(value)))
         .map(Map.Entry::getKey)
         .toList();
   }

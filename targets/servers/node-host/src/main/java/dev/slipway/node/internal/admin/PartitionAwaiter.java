@@ -41,18 +41,17 @@ final class PartitionAwaiter {
         .deadline()
         .pollRequest(
             () ->
-                Response.of(
-                    () -> {
-                      Map<TopicPartition, TopicPartitionInfo> partitions = partitions();
-                      partitions
-                          .values()
-                          .removeIf(partition -> partition.isr().stream().allMatch(Node::isEmpty));
-                      attempt.awaitLeaders(partitions.keySet());
-                      return partitions.keySet().stream()
-                          .map(TopicPartition::topic)
-                          .distinct()
-                          .toArray(String[]::new);
-                    }),
+                Response.of(() -> {
+                  Map<TopicPartition, TopicPartitionInfo> partitions = partitions();
+                  partitions
+                      .values()
+                      .removeIf(partition -> partition.isr().stream().allMatch(Node::isEmpty));
+                  attempt.awaitLeaders(partitions.keySet());
+                  return partitions.keySet().stream()
+                      .map(TopicPartition::topic)
+                      .distinct()
+                      .toArray(String[]::new);
+                }),
             response -> response.error().filter(error -> !KafkaErrors.isRefusal(error)).isEmpty())
         .get();
   }

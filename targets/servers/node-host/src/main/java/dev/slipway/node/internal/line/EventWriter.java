@@ -27,13 +27,12 @@ public final class EventWriter {
 
   public static EventWriter to(OutputStream stream) {
     PrintStream out = new PrintStream(stream, true, StandardCharsets.UTF_8);
-    return new EventWriter(
-        line -> {
-          // {@code println} would use the line separator of the platform, and write it separately
-          // from the line.
-          out.print(line + "\n");
-          out.flush();
-        });
+    return new EventWriter(line -> {
+      // {@code println} would use the line separator of the platform, and write it separately
+      // from the line.
+      out.print(line + "\n");
+      out.flush();
+    });
   }
 
   /** Returns a writer for one of the clusters that share this connection. */

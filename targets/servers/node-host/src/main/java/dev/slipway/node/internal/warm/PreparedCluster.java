@@ -112,14 +112,13 @@ final class PreparedCluster {
   private Future<?> send(List<String> fields) {
     CompletableFuture<String> done = new CompletableFuture<>();
     EventWriter response =
-        new EventWriter(
-            line -> {
-              if (Line.fields(line).get(0).equals("done")) {
-                done.complete(line);
-              } else {
-                done.completeExceptionally(new IllegalStateException(line));
-              }
-            });
+        new EventWriter(line -> {
+          if (Line.fields(line).get(0).equals("done")) {
+            done.complete(line);
+          } else {
+            done.completeExceptionally(new IllegalStateException(line));
+          }
+        });
     cluster.nodes().carryOut(new Request(fields, response));
     return done;
   }

@@ -77,10 +77,9 @@ record Recipe(
         text ->
             replaced
                 .matcher(text)
-                .replaceAll(
-                    found ->
-                        Matcher.quoteReplacement(
-                            replacements.getOrDefault(found.group(), found.group())));
+                .replaceAll(found ->
+                    Matcher.quoteReplacement(
+                        replacements.getOrDefault(found.group(), found.group())));
     Map<Path, Optional<String>> changed = new TreeMap<>();
     files.forEach((file, content) -> changed.put(file, content.map(change)));
     changed.replace(CLUSTER_ID, Optional.of(ClusterId.random() + "\n"));

@@ -91,11 +91,10 @@ final class WarmClusters {
 
   synchronized void forget(Session run) {
     ownAddress(run)
-        .ifPresent(
-            own -> {
-              own.ports().close();
-              addresses.remove(run.terms().key());
-            });
+        .ifPresent(own -> {
+          own.ports().close();
+          addresses.remove(run.terms().key());
+        });
   }
 
   /** Reserves memory for the cluster of a run, if there is enough. */
