@@ -173,7 +173,7 @@ final class MistakeSearch {
       writtenIndexes
           .computeIfAbsent(
               list, any -> new ArrayList<>(IntStream.range(0, list.size()).boxed().toList()))
-          .remove(position.index);
+          .remove(/* index */ position.index);
       list.remove(position.index);
     } else {
       ((ObjectNode) parent.node).remove(position.name);

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import org.apiguardian.api.API;
@@ -37,7 +38,7 @@ public final class ProviderSearch<S> {
     ProviderSearch<S> search = new ProviderSearch<>(contract);
     search.search(contract.getClassLoader());
     ClassLoader context = Thread.currentThread().getContextClassLoader();
-    if (context != contract.getClassLoader() && search.isKnownTo(context)) {
+    if (!Objects.equals(context, contract.getClassLoader()) && search.isKnownTo(context)) {
       search.search(context);
     }
     return search;

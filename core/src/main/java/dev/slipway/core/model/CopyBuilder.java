@@ -66,7 +66,7 @@ final class CopyBuilder implements InvocationHandler {
   }
 
   @Override
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings({"unchecked", "ReferenceEquality"}) // A proxy equals only itself.
   public Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
     if (method.isDefault()) {

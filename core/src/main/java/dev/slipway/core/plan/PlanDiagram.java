@@ -2,6 +2,7 @@ package dev.slipway.core.plan;
 
 import dev.slipway.core.model.PrintableText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,7 +109,7 @@ final class PlanDiagram {
     plan.voters().stream()
         .filter(voter -> voter.id() == node.id())
         .forEach(voter -> ports.add("CONTROLLER :" + voter.door().port()));
-    return ports;
+    return Collections.unmodifiableList(ports);
   }
 
   /** Draws boxes below each other, and an arrow from the column before. */

@@ -17,6 +17,7 @@ import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.quorum.Quorum;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +59,7 @@ final class TrafficPlanner {
     addEdgesToBrokers();
     monitoring.ifPresent(this::addEdgesToMetrics);
     exposedPorts.forEach(this::addEdgesToExposedPort);
-    return edges;
+    return Collections.unmodifiableList(edges);
   }
 
   private void addEdgesToBrokers() {

@@ -105,7 +105,7 @@ public final class ReplicaSpread {
     addTo(brokers, partition.brokers().size(), partition);
     if (!brokers.get(0).equals(partition.brokers().get(0))) {
       Integer leader = brokers.stream().min(fewest(broker -> 0, led)).orElseThrow();
-      brokers.remove(leader);
+      brokers.remove(/* element */ leader);
       brokers.add(0, leader);
     }
     PartitionReplicas settled = partition.on(brokers);
@@ -154,7 +154,7 @@ public final class ReplicaSpread {
     List<Integer> brokers = new ArrayList<>(partition.brokers());
     while (brokers.size() > copies) {
       brokers.remove(
-          brokers.stream()
+          /* element */ brokers.stream()
               .skip(1)
               .max(fewest(broker -> crowding(broker, brokers), held))
               .orElseThrow());
@@ -243,7 +243,7 @@ public final class ReplicaSpread {
             partition -> partition.brokers().contains(from) && !partition.brokers().contains(to))
         .filter(partition -> {
           List<Integer> others = new ArrayList<>(partition.brokers());
-          others.remove(from);
+          others.remove(/* element */ from);
           return sharing(to, others) <= sharing(from, others);
         })
         .min(Comparator.comparingLong(PartitionReplicas::bytes));
@@ -258,7 +258,7 @@ public final class ReplicaSpread {
       List<Integer> brokers = new ArrayList<>(partition.brokers());
       Integer fewest = brokers.stream().min(fewest(broker -> 0, led)).orElseThrow();
       if (led.getOrDefault(brokers.get(0), 0) - led.getOrDefault(fewest, 0) > 1) {
-        brokers.remove(fewest);
+        brokers.remove(/* element */ fewest);
         brokers.add(0, fewest);
         replace(partition, brokers);
         return true;
@@ -280,7 +280,7 @@ public final class ReplicaSpread {
     count(partition, -1);
     for (int index = brokers.size() - 1; index > 0; index--) {
       List<Integer> others = new ArrayList<>(brokers);
-      int shared = sharing(others.remove(index), others);
+      int shared = sharing(others.remove(/* index */ index), others);
       Optional<Integer> better =
           shared == 0
               ? Optional.empty()

@@ -6,6 +6,7 @@ import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +89,7 @@ record BrokerSettings(KafkaRequests kafka) {
           }
         });
     await(awaited.stream().filter(key -> key.startsWith("log.")).toList());
-    return notes;
+    return Collections.unmodifiableList(notes);
   }
 
   /** Returns the settings that a broker has after {@link #restore}. */

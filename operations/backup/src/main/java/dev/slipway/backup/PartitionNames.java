@@ -6,7 +6,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Orders and parses partition names such as {@code orders-0}. */
 final class PartitionNames {
   static final Comparator<TopicPartition> IN_ORDER =
-      Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);
+      Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
   private PartitionNames() {}
 

@@ -10,6 +10,7 @@ import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +65,7 @@ final class PlaintextProbe {
                     Collectors.toList()));
     List<ProbeResult> results = new ArrayList<>();
     places.forEach((place, met) -> results.add(result(place.toString(), met, took)));
-    return results;
+    return Collections.unmodifiableList(results);
   }
 
   private static ProbeResult result(String place, List<Plaintext> attempts, Duration took) {

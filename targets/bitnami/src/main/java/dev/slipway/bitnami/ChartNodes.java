@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -260,6 +261,6 @@ record ChartNodes(
     Map<String, String> texts = new HashMap<>(secret.getData());
     texts.replaceAll(
         (key, value) -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
-    return texts;
+    return Collections.unmodifiableMap(texts);
   }
 }

@@ -57,7 +57,7 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
     List<Secret> revisions =
         PagedList.of(named.withLabelIn(OWNER, HELM, HIDDEN)).stream()
             .filter(secret -> label(secret, "version").matches("\\d{1,9}"))
-            .sorted(Comparator.comparing(secret -> Integer.parseInt(label(secret, "version"))))
+            .sorted(Comparator.comparingInt(secret -> Integer.parseInt(label(secret, "version"))))
             .toList();
     return new HelmRelease(namespace, name, revisions);
   }

@@ -26,7 +26,7 @@ public record BrokerPasswords(UserUpdate users) {
   /** Returns the users in the scope whose passwords a broker can lose. */
   public Set<String> atRisk() {
     if (!cluster().usesKraft(NodeRole.BROKER)) {
-      return Set.of();
+      return new TreeSet<>();
     }
     return users.plan().allUsers().stream()
         .filter(user -> ScopedUsers.scopeOf(users).test(user.principal()))

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public record KafkaJars(Path folder, List<Path> jars) {
     for (Path child : files(folder)) {
       withKafka(child).ifPresent(found::add);
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   private static Optional<KafkaJars> withKafka(Path folder) throws IOException {

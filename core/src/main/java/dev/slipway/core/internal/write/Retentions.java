@@ -164,7 +164,7 @@ public record Retentions(Collection<Map<String, SettingInForce>> brokers) {
   private static Optional<Delta> worst(Stream<Delta> changes) {
     return changes.max(
         Comparator.comparing(Retentions::deletesRecords)
-            .thenComparing(change -> SettingValues.limit(change.before(), 0))
+            .thenComparingLong(change -> SettingValues.limit(change.before(), 0))
             .thenComparing(Delta::toString));
   }
 }

@@ -63,7 +63,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
               Quantities.count(cluster.nodes().size(), "broker")));
       // Each check has a thread of its own, since it may wait until the time limit.
       cluster.nodes().stream()
-          .sorted(Comparator.comparing(Node::id))
+          .sorted(Comparator.comparingInt(Node::id))
           .map(broker ->
               CompletableFuture.supplyAsync(
                   () -> check(broker, cluster, notes),

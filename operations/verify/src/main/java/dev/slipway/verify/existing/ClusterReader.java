@@ -73,7 +73,7 @@ final class ClusterReader {
                     node.id(),
                     new Endpoint(node.host(), node.port()),
                     Optional.ofNullable(node.rack())))
-            .sorted(Comparator.comparing(Broker::id))
+            .sorted(Comparator.comparingInt(Broker::id))
             .toList();
     KafkaFuture<Collection<AclBinding>> acls =
         kafka.admin().describeAcls(AclBindingFilter.ANY).values();

@@ -207,7 +207,7 @@ record RecordCopier(ExistingClients source, ExistingClients target, int maxRecor
     long left = maxRecords;
     for (TopicPartition partition :
         partitions.stream()
-            .sorted(Comparator.comparingLong(size).thenComparing(TopicPartition::partition))
+            .sorted(Comparator.comparingLong(size).thenComparingInt(TopicPartition::partition))
             .toList()) {
       long taken =
           Math.min(size.applyAsLong(partition), left / (partitions.size() - shares.size()));

@@ -18,6 +18,7 @@ final class PatchedFields {
   private PatchedFields() {}
 
   /** Returns the patched objects, each with the annotation if a patch has changed it. */
+  @SuppressWarnings("ReferenceEquality") // An object without a patch is the same object.
   static List<HasMetadata> annotate(
       List<HasMetadata> rendered,
       List<HasMetadata> patched,

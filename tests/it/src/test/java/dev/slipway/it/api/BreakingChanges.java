@@ -150,7 +150,7 @@ final class BreakingChanges {
   private static Set<String> withInherited(String name, Map<String, Type> types) {
     Type type = types.get(name);
     if (type == null) {
-      return Set.of();
+      return new LinkedHashSet<>();
     }
     return Stream.concat(
             Stream.of(type.members()),

@@ -2,6 +2,7 @@ package dev.slipway.it.embedded;
 
 import dev.slipway.testing.TestGroup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +32,6 @@ public final class Permutations {
         all.add(Stream.concat(Stream.of(first), rest.stream()).toList());
       }
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 }

@@ -20,6 +20,7 @@ import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -355,7 +356,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
       if (pair == Pair.USERS && !now.users().equals(end.users())) {
         missing.add("users");
       }
-      return missing;
+      return Collections.unmodifiableList(missing);
     }
 
     private Optional<RuntimeException> await(

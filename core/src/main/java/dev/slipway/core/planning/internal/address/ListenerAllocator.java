@@ -15,6 +15,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.ExposureServices;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ public final class ListenerAllocator {
     free.removeAll(facts.takenNodePorts());
     free.removeAll(facts.assignedNodePorts().values());
     free.removeAll(ListenerNeeds.of(inputs.spec()).namedNodePorts());
-    return free;
+    return Collections.unmodifiableSet(free);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NodeAddressType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -71,7 +72,7 @@ public final class NodeAddresses {
       List<String> near = nearest(List.copyOf(uses.keySet()), running.get(broker), zone);
       hosts.add(kept.get(broker).orElseGet(() -> leastUsed(near, uses)));
     }
-    return hosts;
+    return Collections.unmodifiableList(hosts);
   }
 
   /** Returns the hosts of a Kubernetes node, or else those in its zone, or else all. */

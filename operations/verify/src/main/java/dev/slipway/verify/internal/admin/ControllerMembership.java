@@ -74,7 +74,7 @@ final class ControllerMembership {
     QuorumInfo quorum = kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo());
     Map<Boolean, List<Integer>> mustLeave =
         quorum.voters().stream()
-            .sorted(Comparator.comparing(ReplicaState::replicaId))
+            .sorted(Comparator.comparingInt(ReplicaState::replicaId))
             .collect(
                 Collectors.partitioningBy(
                     member -> mustBeRemoved(member, quorum),
@@ -101,7 +101,7 @@ final class ControllerMembership {
                         (ReplicaState member) -> member.replicaId() == quorum.leaderId())
                     // Stopped controllers are removed first, because running ones are needed for
                     // the majority in each step.
-                    .thenComparing(member -> member.lastFetchTimestamp().orElse(0)));
+                    .thenComparingLong(member -> member.lastFetchTimestamp().orElse(0)));
     boolean leads = leaving.filter(it -> it.replicaId() == quorum.leaderId()).isPresent();
     List<VoterPlan> missing =
         wanted.stream().filter(voter -> of(quorum.voters(), voter).isEmpty()).toList();
@@ -191,7 +191,7 @@ final class ControllerMembership {
   private static Optional<ReplicaState> of(List<ReplicaState> replicas, VoterPlan voter) {
     return replicas.stream()
         .filter(replica -> replica.replicaId() == voter.id())
-        .max(Comparator.comparing(replica -> replica.lastFetchTimestamp().orElse(0)));
+        .max(Comparator.comparingLong(replica -> replica.lastFetchTimestamp().orElse(0)));
   }
 
   private Optional<String> leave(ReplicaState member) {

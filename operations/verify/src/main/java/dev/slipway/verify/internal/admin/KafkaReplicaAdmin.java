@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -237,7 +238,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
       }
     });
     awaitSettled(Map.of());
-    return going;
+    return Collections.unmodifiableSet(going);
   }
 
   private void cancel(TopicPartition partition, List<Integer> former) {

@@ -6,6 +6,7 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
 import dev.slipway.verify.internal.request.TopicReader;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -80,9 +81,9 @@ record TopicStates(KafkaRequests kafka) {
               entries.stream()
                   .filter(TopicReader::isOwn)
                   .map(ConfigEntry::name)
-                  .collect(Collectors.toSet())));
+                  .collect(Collectors.toUnmodifiableSet())));
     }
-    return states;
+    return Collections.unmodifiableMap(states);
   }
 
   /** Returns a setting of a topic, or the dynamic value of the brokers that it overrides. */

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,7 @@ public final class PlaintextProber {
                         + namespace
                         + " blocks its egress"));
       }
-      return results;
+      return Collections.unmodifiableList(results);
     } catch (KubernetesClientException e) {
       String reason =
           "the check from a "

@@ -360,7 +360,7 @@ public final class Applier {
   private boolean takesPortOfAnother(HasMetadata object, List<HasMetadata> changed) {
     return object instanceof Service service
         && changed.stream()
-            .filter(other -> other instanceof Service && other != object)
+            .filter(other -> other instanceof Service && !other.equals(object))
             .map(other -> (Service) client.resource(other).get())
             .filter(Objects::nonNull)
             .anyMatch(there ->

@@ -179,7 +179,7 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
           // A claim that is being deleted would end with any eviction of its pod.
           .sorted(
               Comparator.comparing((PersistentVolumeClaim claim) -> !claim.isMarkedForDeletion())
-                  .thenComparing(this::ordinal))
+                  .thenComparingInt(this::ordinal))
           .forEach(claim -> moving.put(nodes.nodes().get(ordinal(claim)), claim));
       return Optional.of(
           new VolumeMove(nodes, set, moving, classes, goal, begun.equals(Optional.of(goal))));

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.image;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,7 +66,7 @@ public final class LiveSettings {
         .removeIf(setting ->
             isHarmless(setting.getKey())
                 || (THREADS.contains(setting.getKey()) && areFewThreads(setting.getValue())));
-    return others;
+    return Collections.unmodifiableMap(others);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,7 @@ final class NetworkPolicyRisks {
                       .ifPresent(risks::add),
               () -> risks.add(ChangeRisk.ofDeltas(RiskCode.WIDER_ACCESS, options)));
     }
-    return risks;
+    return Collections.unmodifiableList(risks);
   }
 
   /** Returns the pods that may collect metrics; empty if all may. */

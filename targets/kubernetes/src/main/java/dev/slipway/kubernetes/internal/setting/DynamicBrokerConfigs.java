@@ -244,7 +244,7 @@ public final class DynamicBrokerConfigs {
         }
       });
     }
-    return others;
+    return Collections.unmodifiableMap(others);
   }
 
   private static boolean losesRecords(String name, Optional<String> present, String wanted) {
@@ -342,7 +342,7 @@ public final class DynamicBrokerConfigs {
             "a setting can't be changed while brokers run, so it needs a restart. Kafka reports: "
                 + refusal.getMessage());
       }
-      return refused;
+      return Collections.unmodifiableMap(refused);
     }
   }
 

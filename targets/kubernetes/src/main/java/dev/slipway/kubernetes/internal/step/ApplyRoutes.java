@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.internal.observe.BrokerListeners;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -122,7 +123,7 @@ final class ApplyRoutes implements DeploymentStep {
         lateServices(broker).forEach(services::add);
       }
     }
-    return services;
+    return Collections.unmodifiableList(services);
   }
 
   private static Stream<String> lateServices(BrokerPlan broker) {

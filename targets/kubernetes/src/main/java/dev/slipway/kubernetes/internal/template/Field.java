@@ -21,8 +21,10 @@ import java.util.stream.Stream;
  * others can be listed.
  */
 public final class Field {
-  /** A variable that a tool such as envsubst replaces. */
-  /** The forms of variables. A name such as the group {@code $Default} is none. */
+  /**
+   * The forms of variables that a tool such as envsubst replaces. A name such as the group {@code
+   * $Default} is none.
+   */
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$(?![A-Z][a-z])\\{?[A-Za-z_]|\\$\\(|\\{\\{");
 

@@ -49,9 +49,9 @@ final class RandomMessages {
   }
 
   private @Nullable Object primitive(Type type, String name) {
-    if (type == Type.INT8) {
+    if (type.equals(Type.INT8)) {
       return (byte) (name.equals("endpoint_type") ? 1 + random.nextInt(2) : random.nextInt());
-    } else if (type == Type.INT16) {
+    } else if (type.equals(Type.INT16)) {
       return (short)
           switch (name) {
             case "api_key" -> random.nextInt(120) - 10;
@@ -60,28 +60,28 @@ final class RandomMessages {
             case "error_code" -> random.nextInt(35);
             default -> random.nextInt();
           };
-    } else if (type == Type.INT32) {
+    } else if (type.equals(Type.INT32)) {
       return name.equals("node_id") || name.equals("broker_id")
           ? random.nextInt(7) - 1
           : random.nextInt();
-    } else if (type == Type.UINT16) {
+    } else if (type.equals(Type.UINT16)) {
       return random.nextInt(1 << 16);
-    } else if (type == Type.INT64) {
+    } else if (type.equals(Type.INT64)) {
       return random.nextLong();
-    } else if (type == Type.FLOAT64) {
+    } else if (type.equals(Type.FLOAT64)) {
       return random.nextDouble();
-    } else if (type == Type.BOOLEAN) {
+    } else if (type.equals(Type.BOOLEAN)) {
       return random.nextBoolean();
-    } else if (type == Type.UUID) {
+    } else if (type.equals(Type.UUID)) {
       return new Uuid(random.nextLong(), random.nextLong());
-    } else if (type == Type.STRING || type == Type.COMPACT_STRING) {
+    } else if (type.equals(Type.STRING) || type.equals(Type.COMPACT_STRING)) {
       return string();
-    } else if (type == Type.NULLABLE_STRING || type == Type.COMPACT_NULLABLE_STRING) {
+    } else if (type.equals(Type.NULLABLE_STRING) || type.equals(Type.COMPACT_NULLABLE_STRING)) {
       return random.nextInt(3) == 0 ? null : string();
-    } else if (type == Type.BYTES
-        || type == Type.COMPACT_BYTES
-        || type == Type.NULLABLE_BYTES
-        || type == Type.COMPACT_NULLABLE_BYTES) {
+    } else if (type.equals(Type.BYTES)
+        || type.equals(Type.COMPACT_BYTES)
+        || type.equals(Type.NULLABLE_BYTES)
+        || type.equals(Type.COMPACT_NULLABLE_BYTES)) {
       return ByteBuffer.wrap(bytes());
     }
     return null; // records, and structures that may be null

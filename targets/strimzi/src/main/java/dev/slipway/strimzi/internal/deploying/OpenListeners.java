@@ -6,6 +6,7 @@ import dev.slipway.core.internal.access.SourceRanges;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +30,7 @@ final class OpenListeners {
         places.add(PortAccess.placeOfListener(listener.path("name").asText()));
       }
     }
-    return places;
+    return Collections.unmodifiableSet(places);
   }
 
   private static List<String> texts(JsonNode list) {

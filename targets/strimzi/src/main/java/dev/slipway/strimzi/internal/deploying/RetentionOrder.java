@@ -104,7 +104,7 @@ final class RetentionOrder {
     if (isNeeded) {
       words.add(PENDING);
     }
-    return words;
+    return Collections.unmodifiableSet(words);
   }
 
   /** Returns the existing topics, also those that leave the specification with their values. */

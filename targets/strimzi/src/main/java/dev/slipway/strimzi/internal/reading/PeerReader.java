@@ -5,6 +5,7 @@ import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.kubernetes.internal.template.Field;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ record PeerReader(String namespace) {
         read.add(peer.guarded(() -> peer(name, peer)));
       }
     }
-    return read;
+    return Collections.unmodifiableList(read);
   }
 
   private static boolean hasOnlyLabels(Field peer) {

@@ -49,7 +49,7 @@ final class StorageReader {
   }
 
   private static Volume largest(Stream<Volume> volumes) {
-    return volumes.max(Comparator.comparing(Volume::bytes)).orElseThrow();
+    return volumes.max(Comparator.comparingLong(Volume::bytes)).orElseThrow();
   }
 
   private static List<Volume> volumes(Field storage) {

@@ -19,6 +19,7 @@ import dev.slipway.exposure.TlsPassthrough;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Names;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +96,7 @@ public record ListenerRenderer(ClusterPlan plan, ListenerPlan listener) {
       selectors.node().set("namespaceSelector", namespaces.node());
       peers.add(selectors);
     }
-    return peers;
+    return Collections.unmodifiableList(peers);
   }
 
   private Optional<String> authentication() {
