@@ -46,6 +46,7 @@ final class KafkaModel {
           "unclean.leader.election.enable",
           "false");
 
+  static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
   static final String FETCHERS = "num.replica.fetchers";
   static final String CLEANER_BUFFER = "log.cleaner.dedupe.buffer.size";
 
@@ -68,6 +69,9 @@ final class KafkaModel {
 
   /** The names of the pods whose brokers have a new volume, and haven't started with it. */
   final Set<String> empty = new HashSet<>();
+
+  /** The names of the pods whose controllers have got a new volume in the last ten minutes. */
+  final Set<String> rejoining = new HashSet<>();
 
   /** The names of the pods whose agents have marked their volumes as outdated. */
   final Set<String> markedOutdated = new HashSet<>();
@@ -162,6 +166,12 @@ final class KafkaModel {
     }
     Stream.of(markedOutdated, waitingVoters, networkDelays.keySet())
         .forEach(pods -> pods.remove(process.pod));
+    if (process.mounted.getOrDefault("leaving", "").lines().anyMatch(process.pod::equals)) {
+      rejoining.remove(process.pod);
+    }
+    process.autoJoins =
+        rejoining.contains(process.pod)
+            && process.mounted.getOrDefault("start.sh", "").contains(AUTO_JOIN);
     running.put(process.pod, process);
     if (process.isBroker()) {
       brokerIds.put(process.pod, process.id());
@@ -208,6 +218,7 @@ final class KafkaModel {
 
   /** Empties the volume of a node that isn't running. */
   void loseVolume(String pod) {
+    rejoining.add(pod);
     Integer broker = brokerIds.get(pod);
     if (broker != null) {
       empty.add(pod);
@@ -234,7 +245,7 @@ final class KafkaModel {
   void loseMetadata() {
     Stream.of(topics, dynamic, passwords, iterations, quotas, voterEndpoints, features)
         .forEach(Map::clear);
-    Stream.of(acls, known, voters, empty, markedOutdated).forEach(Set::clear);
+    Stream.of(acls, known, voters, empty, rejoining, markedOutdated).forEach(Set::clear);
     isLedByKraft = false;
   }
 
@@ -270,6 +281,11 @@ final class KafkaModel {
 
   /** Registers brokers, or else lets replicas catch up. Returns whether anything has changed. */
   boolean step() {
+    if (leadingController().isPresent()
+        && voters.addAll(
+            processes(process -> process.autoJoins).stream().map(ServerProcess::id).toList())) {
+      return true;
+    }
     List<ServerProcess> started =
         processes(process -> process.isBroker() && !process.isRegistered && hasQuorum(process));
     for (ServerProcess broker : started) {

@@ -115,6 +115,19 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
   }
 
   @Override
+  public Optional<String> controllerSetting(String pod, int id, String name) throws IOException {
+    return simulation.read(() -> {
+      ServerProcess controller =
+          Optional.ofNullable(kafka().running.get(pod))
+              .filter(process -> process.id() == id && kafka().responds())
+              .orElseThrow(ConnectException::new);
+      return name.equals(KafkaModel.AUTO_JOIN)
+          ? Optional.of(Boolean.toString(controller.autoJoins))
+          : Optional.ofNullable(controller.file.get(name));
+    });
+  }
+
+  @Override
   public ServerStatus status(int server, Duration limit) throws IOException {
     return simulation.read(() -> {
       ServerProcess process =

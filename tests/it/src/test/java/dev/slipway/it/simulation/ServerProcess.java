@@ -31,6 +31,9 @@ final class ServerProcess {
 
   boolean refusesLogins;
 
+  /** True for a controller that joins the quorum whenever it is no voter. */
+  boolean autoJoins;
+
   ServerProcess(
       String pod,
       String version,

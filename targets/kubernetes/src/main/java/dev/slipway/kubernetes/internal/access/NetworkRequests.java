@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.access;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.protocol.NodeSetting;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
@@ -61,6 +62,18 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
     silent.replaceAll((id, reason) -> withForwardingError(reason));
     return new ControllerLook(
         status.leader(), status.behind(), status.strangers(), status.others(), silent);
+  }
+
+  @Override
+  public Optional<String> controllerSetting(String pod, int id, String name) throws IOException {
+    ClusterPlan plan = access.plan();
+    PodPort port = new PodPort(pod, plan.voters().get(0).door().port());
+    try (PlainForwarder forwarder = PlainForwarder.open(port, access.dialer(NodeRole.BROKER));
+        KafkaProtocolClient client =
+            KafkaProtocolClient.open(
+                forwarder.endpoint(), access.controllerSecurity(plan), RESPONSE)) {
+      return NodeSetting.read(client, id, name);
+    }
   }
 
   @Override

@@ -62,6 +62,7 @@ public enum ChangeReason {
   DRAIN_TAKEN_BACK("a removal of brokers is taken back, so its running ones are canceled"),
   JOINS_QUORUM("it joins the KRaft quorum"),
   LEAVES_QUORUM("it leaves the KRaft quorum"),
+  AUTO_JOIN("it runs with auto-join, and would join the KRaft quorum again after its removal"),
   OTHER_VOTERS("its files will list the planned voters"),
   LEFT_THROTTLE("an interrupted call has left it on the brokers and on %s"),
   OTHER_LISTENERS("their dynamic listeners differ from the planned ones"),

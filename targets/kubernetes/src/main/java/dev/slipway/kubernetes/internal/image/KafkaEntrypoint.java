@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.image;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
@@ -32,9 +31,6 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
   private static final long GRACE_SECONDS_OF_BROKERS = 120;
   // A controller has nothing to transfer but its leadership.
   private static final long GRACE_SECONDS_OF_CONTROLLERS = 30;
-
-  /** The first version in which a controller can join the quorum by itself (KAFKA-19078). */
-  private static final BrokerProtocol FIRST_TO_REJOIN = new BrokerProtocol(4, 2);
 
   private static final String SERVER_START = "/opt/kafka/bin/kafka-server-start.sh";
 
@@ -148,9 +144,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
     if (!DataValidation.of(workload.cluster()).contains(workload.plan())) {
       return Membership.OF_POD;
     }
-    return BrokerProtocol.of(workload.cluster().versionOf(workload.plan()))
-            .filter(version -> version.compareTo(FIRST_TO_REJOIN) >= 0)
-            .isPresent()
+    return StartScript.usesAutoJoin(workload.cluster(), workload.plan())
         ? Membership.OF_VOLUME_BY_ITSELF
         : Membership.OF_VOLUME;
   }

@@ -1,7 +1,10 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.plan.WorkloadPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +33,18 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
    * rendered. If it is empty or missing, that is the version of the image.
    */
   public static final String RELEASE_FILE = "release-version";
+
+  /**
+   * The name of the file with the pods of controllers that start without auto-join, since they are
+   * about to leave the quorum. It is not rendered.
+   */
+  public static final String LEAVING_FILE = "leaving";
+
+  /** The setting with which a controller joins the quorum by itself. */
+  public static final String AUTO_JOIN_SETTING = "controller.quorum.auto.join.enable";
+
+  /** The first version that has this setting (KAFKA-19078). */
+  private static final BrokerProtocol FIRST_WITH_AUTO_JOIN = new BrokerProtocol(4, 2);
 
   /** The variable with JVM options for the server only. */
   static final String SERVER_OPTIONS = "SERVER_OPTS";
@@ -134,6 +149,14 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
         # The folder keeps the id that Kafka gives it, so it is no member after a loss.
       """;
 
+  private static final String LEAVING =
+      """
+      if grep -qsxF "$POD_NAME" @FILE@; then
+        rm -f "${marks%/*}/rejoins"
+      fi
+      """
+          .replace("@FILE@", ContainerLayout.CONFIG_FOLDER + "/" + LEAVING_FILE);
+
   private static final String REJOINING =
       """
       # Not for long after the loss: a controller with this setting can't leave the quorum.
@@ -216,7 +239,8 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
                 isUuid(id)
                     ? membership.identity
                     : membership.identity.replace("${id:5}", directorySuffix(id)))
-            .replace(AUTO_JOIN, membership == Membership.OF_VOLUME_BY_ITSELF ? REJOINING : ""),
+            .replace(
+                AUTO_JOIN, membership == Membership.OF_VOLUME_BY_ITSELF ? LEAVING + REJOINING : ""),
         // Kubernetes expands variables in the command of a container.
         List.of(id.replace("$", "$$"), folder),
         Optional.empty());
@@ -257,11 +281,20 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
     }
   }
 
+  /** Checks whether the controllers of a workload start with auto-join after a loss of data. */
+  public static boolean usesAutoJoin(ClusterPlan plan, WorkloadPlan controllers) {
+    return DataValidation.of(plan).contains(controllers)
+        && BrokerProtocol.of(plan.versionOf(controllers))
+            .filter(version -> version.compareTo(FIRST_WITH_AUTO_JOIN) >= 0)
+            .isPresent();
+  }
+
   /** Returns a script without the parts that only matter to a node that has lost its data. */
   public static String withoutLoss(String text) {
     return text.replace(JOINING_WITH_DATA, JOINING)
         .replace(JOINING_BY_ITSELF, JOINING)
         .replace(KEEPING_IDENTITY, IDENTIFYING)
+        .replace(LEAVING, "")
         .replace(REJOINING, "")
         .replace(READING_RELEASE, "")
         .replace(RELEASE_OPTION, "");

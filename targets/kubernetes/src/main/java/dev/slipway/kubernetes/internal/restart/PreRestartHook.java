@@ -6,6 +6,25 @@ import java.util.Map;
 
 /** Actions before restarts, which protect data that only one node has. */
 public interface PreRestartHook {
+  /** No actions, for nodes that have no partitions and are about to be removed. */
+  PreRestartHook NONE =
+      new PreRestartHook() {
+        @Override
+        public void beforeRestart(WorkloadPlan workload) {}
+
+        @Override
+        public Map<NodePlan, String> unreachableOthers(NodePlan node) {
+          return Map.of();
+        }
+
+        @Override
+        public void whileDelayed(NodePlan node) {}
+
+        @Override
+        public void runRestart(NodePlan node, Runnable restart) {
+          restart.run();
+        }
+      };
 
   /** Prepares the restart of a node that serves, such as by copying partitions to other brokers. */
   void beforeRestart(WorkloadPlan workload);

@@ -36,6 +36,13 @@ public interface NodeRequests extends BrokerSecurity.Source {
   /** Requests the status of the KRaft quorum from these controllers. */
   ControllerLook quorum(List<VoterPlan> voters, Duration limit);
 
+  /**
+   * Requests a setting from a KRaft controller, which needn't be planned.
+   *
+   * @return empty if the controller doesn't know the setting
+   */
+  Optional<String> controllerSetting(String pod, int id, String name) throws IOException;
+
   /** Requests the status of a ZooKeeper server. */
   ServerStatus status(int server, Duration limit) throws IOException;
 

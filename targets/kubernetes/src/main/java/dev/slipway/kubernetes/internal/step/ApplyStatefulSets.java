@@ -75,7 +75,8 @@ final class ApplyStatefulSets implements DeploymentStep {
     // Kafka may have assigned partitions of new topics to these brokers since they were drained.
     rollout.decommission().drain();
     ControllerRemoval.of(difference)
-        .removeMembers(rollout.access(), context.requests(), context.tracker());
+        .removeMembers(
+            rollout.access(), pods.watch()::isReady, context.requests(), context.tracker());
     List<HasMetadata> workloads =
         ZooKeeperServerRemoval.of(difference).kept(difference.of(Kind.WORKLOADS));
     if (startsControllersFirst(rollout.plan(), difference.pods().keySet())) {

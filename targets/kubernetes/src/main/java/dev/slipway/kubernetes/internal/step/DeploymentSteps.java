@@ -30,6 +30,7 @@ public final class DeploymentSteps {
           new UpdateRunningBrokers(),
           new PrepareMesh(),
           new DrainBrokers(),
+          new EndAutoJoin(),
           new AllowMixedMesh(),
           new ApplyNetworkPolicies(),
           new ApplyServices(),

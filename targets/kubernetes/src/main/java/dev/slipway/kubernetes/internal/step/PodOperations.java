@@ -4,6 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.await.BrokerProgress;
 import dev.slipway.kubernetes.internal.await.MonitoringAwaiter;
@@ -17,8 +18,11 @@ import dev.slipway.kubernetes.internal.restart.RollingRestart;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.setting.RunningVersions;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Watches the pods of a cluster, waits for them, and restarts them.
@@ -37,25 +41,16 @@ public record PodOperations(
     DeployContext context = rollout.context();
     ClusterPlan plan = rollout.plan();
     PodWatch watch = PodWatch.open(context.client(), plan.name(), PodNames.namespaces(plan));
-    Optional<NodeRacks> racks = NodeRacks.of(context.target(), plan);
-    RejoiningControllers controllers = new RejoiningControllers(rollout.access(), context);
     FullVolumes full = new FullVolumes(rollout);
     EarlyUpdate early = new EarlyUpdate(rollout, watch::isReady);
     PodReadinessAwaiter readiness =
-        new PodReadinessAwaiter(
+        readiness(
             plan,
+            context,
+            rollout.access(),
             watch,
-            context.tracker(),
-            new NodeDiagnosis(context.client(), plan, rollout.access(), watch),
-            new BrokerProgress(
-                context.writer(),
-                rollout.access(),
-                watch,
-                context.tracker(),
-                rollout.difference().pods().isEmpty()),
+            rollout.difference().pods().isEmpty(),
             pods -> {
-              racks.ifPresent(file -> file.updateFor(pods));
-              controllers.poll(pods);
               full.poll(pods);
               early.runIfWaitIsLong(
                   PodNames.nodes(plan).stream().filter(node -> !watch.isReady(node)).toList());
@@ -86,6 +81,34 @@ public record PodOperations(
                 context.requests(),
                 context.tracker(),
                 early::runIfWaitIsLong)));
+  }
+
+  /**
+   * Returns the wait for the pods of a plan.
+   *
+   * @param isFirstStart true if the cluster had no pods
+   * @param whileWaiting receives the pods repeatedly
+   */
+  static PodReadinessAwaiter readiness(
+      ClusterPlan plan,
+      DeployContext context,
+      KubernetesAccess access,
+      PodWatch watch,
+      boolean isFirstStart,
+      Consumer<Map<String, Pod>> whileWaiting) {
+    Optional<NodeRacks> racks = NodeRacks.of(context.target(), plan);
+    RejoiningControllers controllers = new RejoiningControllers(access, context);
+    return new PodReadinessAwaiter(
+        plan,
+        watch,
+        context.tracker(),
+        new NodeDiagnosis(context.client(), plan, access, watch),
+        new BrokerProgress(context.writer(), access, watch, context.tracker(), isFirstStart),
+        pods -> {
+          racks.ifPresent(file -> file.updateFor(pods));
+          controllers.poll(pods);
+          whileWaiting.accept(pods);
+        });
   }
 
   private static void requireVersion(BrokerPlan next, Rollout rollout) {

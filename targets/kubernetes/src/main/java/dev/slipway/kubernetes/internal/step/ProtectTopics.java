@@ -25,7 +25,9 @@ final class ProtectTopics implements DeploymentStep {
       return;
     }
     Optional<ClusterPlan> deployed = cluster.deployed();
-    if (Difference.serves(deployed.orElse(cluster.plan()), difference::isReady)) {
+    ClusterPlan running = deployed.orElse(cluster.plan());
+    if (Difference.serves(running, difference::isReady)
+        && !LostQuorum.awaits(cluster.plan(), running, cluster.context().target())) {
       return;
     }
     if (deployed.isPresent()
@@ -41,6 +43,12 @@ final class ProtectTopics implements DeploymentStep {
   public void run(Rollout rollout) {
     TopicProtection protection = rollout.difference().topicProtection();
     DeployContext context = rollout.context();
+    if (protection.isNeeded() && rollout.hasLostQuorum()) {
+      // The quorum can have had a leader when the preconditions were checked.
+      protection.requireSafeStart(
+          rollout.deployedSpec().orElseThrow(),
+          rollout.annotations().read(StateField.TOPIC_SETTINGS));
+    }
     rollout
         .serving()
         .filter(deployed -> protection.isNeeded())

@@ -35,6 +35,7 @@ public final class Rollout implements AutoCloseable {
   private Difference difference;
   private DeploymentStep current = DeploymentSteps.ALL.get(0);
   private @Nullable PodOperations pods;
+  private @Nullable Boolean isQuorumLost;
   private boolean formerListeners;
   private int begunSteps;
   private volatile boolean areBrokersRegistered;
@@ -128,7 +129,20 @@ public final class Rollout implements AutoCloseable {
 
   /** Returns the deployed plan, if a broker and the majority of the quorum are ready. */
   Optional<ClusterPlan> serving() {
-    return serving(difference::isReady);
+    return serving(difference::isReady).filter(running -> !hasLostQuorum());
+  }
+
+  /** Checks whether the pods served when the pass began, but their quorum had no leader. */
+  boolean hasLostQuorum() {
+    Boolean isLost = isQuorumLost;
+    if (isLost == null) {
+      isLost =
+          serving(difference::isReady)
+              .filter(running -> LostQuorum.awaits(plan(), running, context.target()))
+              .isPresent();
+      isQuorumLost = isLost;
+    }
+    return isLost;
   }
 
   /** Returns the deployed plan, if these ready pods include a broker and a quorum. */
