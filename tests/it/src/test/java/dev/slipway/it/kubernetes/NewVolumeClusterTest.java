@@ -6,6 +6,7 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -14,6 +15,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,10 +131,11 @@ class NewVolumeClusterTest {
       assertThatThrownBy(() -> disturbed.deploy(spec.apply(1)))
           .hasMessageContaining("so no pod was removed");
     }
+    // The voter's pod ends, as it did with an earlier Slipway.
     real.client().apps().statefulSets().inNamespace(name).withName(name + "-broker").scale(1);
     Until.met(() -> real.client().pods().inNamespace(name).list().getItems().size() == 1);
 
-    try (KubernetesDeployment kafka = real.target().deploy(spec.apply(3))) {
+    try (KubernetesDeployment kafka = real.target().forceConflicts().deploy(spec.apply(3))) {
       kafka.verify().orThrow();
     }
   }
@@ -147,7 +150,20 @@ class NewVolumeClusterTest {
             .replicaDirectoryId();
     Set<RaftVoterEndpoint> endpoints =
         Set.copyOf(Objects.requireNonNull(former.nodes().get(id)).endpoints());
-    assertThat(admin.addRaftVoter(id, directory, endpoints).all()).succeedsWithin(Until.LIMIT);
+    // The request fails until its broker knows the new leader.
+    assertThat(
+            Deadline.adaptive(Until.LIMIT)
+                .until(
+                    Duration.ofMillis(200),
+                    () ->
+                        admin
+                            .addRaftVoter(id, directory, endpoints)
+                            .all()
+                            .toCompletionStage()
+                            .handle((added, failure) -> failure == null)
+                            .toCompletableFuture()
+                            .join()))
+        .isTrue();
   }
 
   private static void change(KubernetesTarget target, ClusterSpec spec, Ledger ledger)
