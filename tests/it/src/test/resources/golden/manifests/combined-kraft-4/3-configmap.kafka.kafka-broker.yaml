@@ -108,6 +108,9 @@ data:
       echo "ERROR The volume holds the data of another cluster: $(grep cluster.id "$marks") (expected: $id)"
       exit 1
     fi
+    if grep -qsxF "$POD_NAME" /etc/slipway/leaving; then
+      rm -f "${marks%/*}/rejoins"
+    fi
     # Not for long after the loss: a controller with this setting can't leave the quorum.
     if [ -n "$(find "${marks%/*}" -name rejoins -mmin -10)" ]; then
       set -- "$@" --override controller.quorum.auto.join.enable=true

@@ -150,7 +150,7 @@ final class WriteRules {
     String owner = target.getOwner().getName();
     String name = target.getName();
     if (owner.matches("org\\.apache\\.kafka\\.clients\\.admin\\.Admin(Client)?")) {
-      return !name.matches("(describe|list).*|close|create");
+      return !name.matches("(describe|list).*|close|create|getClass");
     }
     if (target.getOwner().isAssignableTo("org.apache.kafka.clients.producer.Producer")) {
       return name.startsWith("send");
