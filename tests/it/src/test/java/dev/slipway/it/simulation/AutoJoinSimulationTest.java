@@ -13,6 +13,7 @@ import dev.slipway.testing.ApiServerExtension;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,29 @@ class AutoJoinSimulationTest {
 
     assertThat(simulation.kafka.voters).hasSize(3);
     target.deploy(three).close();
+  }
+
+  @Test
+  void addsControllersBeforeItChangesKafkaWithoutLeader() {
+    ClusterSpec five =
+        cluster(three)
+            .kraft(kraft -> kraft.controllers(5))
+            .kafka(kafka -> kafka.setting("log.retention.ms", "172800000"))
+            .build();
+    Caller caller = new Caller(simulation);
+    simulation.change("no leader", () -> simulation.kafka.unansweredRequests = Integer.MAX_VALUE);
+    simulation.checkAfterEachEvent(() -> {
+      if (simulation.kafka.running.containsKey(Layout.DEDICATED.voter(4))) {
+        simulation.kafka.unansweredRequests = 0;
+      }
+    });
+
+    caller.target.deploy(five).close();
+
+    assertThat(caller.parts.stream().map(Write::resource))
+        .filteredOn(Set.of("statefulsets", "topic", "broker")::contains)
+        .startsWith("statefulsets");
+    assertThat(simulation.kafka.voters).hasSize(5);
   }
 
   @Test

@@ -101,6 +101,9 @@ final class KafkaModel {
   /** The bytes of each replica of some topics. */
   final Map<String, Long> sizes = new HashMap<>();
 
+  /** The free bytes of each broker's disk; -1 if brokers don't report them. */
+  long freeBytes = -1;
+
   final Map<String, ServerProcess> running = new TreeMap<>();
 
   /** The names of the pods whose brokers don't catch up. */

@@ -795,6 +795,6 @@ final class ModelAdmin {
                   new ReplicaInfo(
                       partitions.get(number).lacksRecords(broker) ? 0 : bytes, 0, false)));
     });
-    return Map.of("/data", new LogDirDescription(null, replicas));
+    return Map.of("/data", new LogDirDescription(null, replicas, -1, kafka.freeBytes));
   }
 }

@@ -107,6 +107,23 @@ class ReassignmentsSimulationTest {
   }
 
   @Test
+  void removesNoBrokerIfDisksOfOthersAreFull() {
+    target.deploy(four).close();
+    create("leaves", 1, 600, 3);
+    simulation.change("other files", () -> simulation.kafka.freeBytes = 100 << 20);
+
+    assertRefused(three, "would receive 600 MiB, but its disk has 100 MiB free");
+  }
+
+  @Test
+  void refusesRemovalOfAllBrokers() {
+    target.deploy(three).close();
+
+    assertThatThrownBy(() -> target.deploy(cluster(three).kafka(kafka -> kafka.brokers(0)).build()))
+        .hasMessageContaining("kafka.brokers");
+  }
+
+  @Test
   void namesBrokersWithoutVolumes() {
     // The model keeps the logs of brokers without volumes.
     simulation.judgeOnlyBy(() -> {});
