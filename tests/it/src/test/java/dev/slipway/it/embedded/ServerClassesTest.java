@@ -129,6 +129,8 @@ class ServerClassesTest {
         .substring(0, lines.lastIndexOf('\n'))
         .lines()
         .filter(line -> !line.matches(IGNORED_LINES))
+        // The id of a class differs in each run.
+        .map(line -> line.replaceFirst(" id: [0-9]+$", ""))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

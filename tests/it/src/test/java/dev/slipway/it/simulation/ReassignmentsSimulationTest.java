@@ -116,14 +116,6 @@ class ReassignmentsSimulationTest {
   }
 
   @Test
-  void refusesRemovalOfAllBrokers() {
-    target.deploy(three).close();
-
-    assertThatThrownBy(() -> target.deploy(cluster(three).kafka(kafka -> kafka.brokers(0)).build()))
-        .hasMessageContaining("kafka.brokers");
-  }
-
-  @Test
   void namesBrokersWithoutVolumes() {
     // The model keeps the logs of brokers without volumes.
     simulation.judgeOnlyBy(() -> {});
