@@ -61,7 +61,7 @@
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <apiguardian.version>1.1.2</apiguardian.version>
-    <fabric8.version>7.9.1</fabric8.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <immutables.version>2.12.3</immutables.version>
     <jackson-annotations.version>2.21</jackson-annotations.version>
     <jackson.version>2.21.10</jackson.version>

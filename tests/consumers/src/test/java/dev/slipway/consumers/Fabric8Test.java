@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Fabric8Test {
   private static final ConsumerProject PROJECT = new ConsumerProject("fabric8");
   private static final String NEWEST = "8.0.0";
-  private static final List<String> VERSIONS = List.of(NEWEST, "7.9.1", "7.5.2");
+  private static final List<String> VERSIONS = List.of(NEWEST, "7.9.0", "7.5.2");
   private static final String CLUSTER = "clients-" + ProcessHandle.current().pid();
 
   @Test
