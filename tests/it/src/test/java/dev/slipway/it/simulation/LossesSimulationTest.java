@@ -1,6 +1,7 @@
 package dev.slipway.it.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -129,6 +130,42 @@ class LossesSimulationTest {
     }
     simulation.settle();
     assertThat(partitions("orders")).allMatch(partition -> partition.records().size() == 2);
+  }
+
+  @Test
+  void namesWayOutForOutdatedBrokersThatWaitForEachOther() {
+    deploy(Layout.DEDICATED.spec(simulation.namespace));
+    simulation.change(
+        "two brokers return with copies, and each was the last in sync of a partition",
+        () -> {
+          List.of("orders", "orders").forEach(this::append);
+          for (int broker : List.of(1, 2)) {
+            kubernetes.removePod("shop-broker-" + broker);
+          }
+          for (int broker : List.of(1, 2)) {
+            TopicModel.Partition partition = partitions("orders").get(broker);
+            partition.leader = -1;
+            partition.inSync.clear();
+            partition.inSync.add(broker);
+            partition.truncate(broker, 1);
+          }
+        });
+    simulation.settle();
+
+    try (KubernetesDeployment running = target.attach(Layout.CLUSTER, simulation.namespace)) {
+      assertThatThrownBy(running::recoverPartitions)
+          .hasMessageContainingAll(
+              "broker 1 waits for orders-1",
+              "broker 2 waits for orders-2",
+              "--election-type unclean");
+
+      simulation.change(
+          "an unclean election", () -> partitions("orders").get(1).electUnclean(List.of(0)));
+      simulation.settle();
+      assertThat(running.recoverPartitions()).containsExactly("orders-2");
+    }
+    simulation.settle();
+    assertThat(kafka.brokers()).hasSize(3);
   }
 
   private void append(String topic) {

@@ -85,6 +85,10 @@ public final class PartitionRecovery {
                           ShortList.of(
                               own.stream().map(PartitionReplicas::name).toList(), MAX_NAMES),
                           errors.get(broker))));
+      List<String> stuck = new ArrayList<>();
+      LeaderChoice.waitingForEachOther(partitions, waiting)
+          .forEach((broker, own) ->
+              stuck.add("broker " + broker + " waits for " + ShortList.of(own, MAX_NAMES)));
       Map<PartitionReplicas, Integer> leaders = choice.leaders();
       admin.replicas().electUnclean(leaders);
       List<String> names = leaders.keySet().stream().map(PartitionReplicas::name).sorted().toList();
@@ -92,7 +96,9 @@ public final class PartitionRecovery {
           "partitions",
           names.isEmpty()
               ? "no leader was elected"
-                  + (unread.isEmpty() ? ", since no offline partition has a usable replica" : "")
+                  + (unread.isEmpty() && stuck.isEmpty()
+                      ? ", since no offline partition has a usable replica"
+                      : "")
               : "leaders were elected for " + ShortList.of(names, MAX_NAMES));
       reportOpenTransactions(admin, leaders.keySet(), tracker);
       if (!unread.isEmpty()) {
@@ -103,6 +109,16 @@ public final class PartitionRecovery {
                 + "': no leader was elected for some partitions"
                 + ShortList.lines("\n  - ", unread, MAX_NAMES)
                 + "\n  fix: start these brokers, or remove the cause of their errors, and call recoverPartitions() again. Keep their volumes, which may have the only copy of these records. If a volume is lost, diagnose() names it",
+            List.of());
+      }
+      if (!stuck.isEmpty()) {
+        throw new NotReadyException(
+            FailureCode.NODES_NOT_READY,
+            "Cluster '"
+                + plan.name()
+                + "': brokers with outdated volumes wait for each other, since each may have the latest records of a partition that another one lacks"
+                + ShortList.lines("\n  - ", stuck, MAX_NAMES)
+                + "\n  fix: choose one of these brokers, and elect leaders for the partitions that it waits for with kafka-leader-election.sh --election-type unclean. This loses the records of these partitions that the elected replicas lack. When that broker has started, call recoverPartitions() again",
             List.of());
       }
       return names;

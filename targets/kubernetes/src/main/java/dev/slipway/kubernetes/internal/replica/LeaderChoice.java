@@ -5,6 +5,7 @@ import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.pods.WaitingBroker;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,7 @@ public record LeaderChoice(
     Map<PartitionReplicas, Integer> leaders = new LinkedHashMap<>();
     Map<Integer, List<PartitionReplicas>> undecided = new TreeMap<>();
     for (PartitionReplicas partition : partitions) {
-      if (partition.brokers().stream()
-          .map(waiting::get)
-          .anyMatch(wait -> wait != null && wait.mayHaveLatest(partition.name()))) {
+      if (mayHaveLatest(waiting, partition)) {
         continue;
       }
       List<Integer> candidates = partition.brokers().stream().filter(withData::contains).toList();
@@ -63,5 +62,32 @@ public record LeaderChoice(
       }
     }
     return new LeaderChoice(leaders, undecided);
+  }
+
+  /**
+   * Returns the brokers that can't start before each other, with the partitions that keep them
+   * waiting. Each of these partitions may have its latest records on another one of these brokers.
+   */
+  public static Map<Integer, List<String>> waitingForEachOther(
+      List<PartitionReplicas> partitions, Map<Integer, WaitingBroker> waiting) {
+    Map<Integer, WaitingBroker> stuck = new HashMap<>(waiting);
+    while (true) {
+      Map<Integer, List<String>> blocked = new TreeMap<>();
+      stuck.forEach((broker, wait) ->
+          partitions.stream()
+              .filter(one -> wait.lacking().contains(one.name()) && mayHaveLatest(stuck, one))
+              .forEach(one ->
+                  blocked.computeIfAbsent(broker, first -> new ArrayList<>()).add(one.name())));
+      if (!stuck.keySet().retainAll(blocked.keySet())) {
+        return blocked;
+      }
+    }
+  }
+
+  private static boolean mayHaveLatest(
+      Map<Integer, WaitingBroker> waiting, PartitionReplicas partition) {
+    return partition.brokers().stream()
+        .map(waiting::get)
+        .anyMatch(wait -> wait != null && wait.mayHaveLatest(partition.name()));
   }
 }
