@@ -68,7 +68,7 @@ public sealed interface Party {
   }
 
   /**
-   * An existing ZooKeeper server.
+   * An existing ZooKeeper server, or a server with the signing keys of tokens.
    *
    * @param host the host name or address of the server
    */

@@ -21,7 +21,10 @@ public record TrafficEdge(Party from, Party to, int port, Reason reason) {
     PEER("peer"),
     /** The leader election of ZooKeeper. */
     ELECTION("election"),
-    /** The requests of a client: of a broker to ZooKeeper, or of an application to a broker. */
+    /**
+     * The requests of a client: of a broker to ZooKeeper or for signing keys, or of an application
+     * to a broker.
+     */
     CLIENT("client"),
     /** The replication of KRaft metadata from controllers to other controllers and to brokers. */
     METADATA("metadata"),

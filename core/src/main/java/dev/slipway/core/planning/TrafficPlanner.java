@@ -1,6 +1,7 @@
 package dev.slipway.core.planning;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.user.KeyServer;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.CompanionPlan;
@@ -57,6 +58,9 @@ final class TrafficPlanner {
     }
     quorum.traffic(brokers).forEach(this::addEdge);
     addEdgesToBrokers();
+    for (KeyServer server : KeyServer.of(inputs.spec(), listeners)) {
+      addEdge(brokers, new Party.Elsewhere(server.host()), server.port(), Reason.CLIENT);
+    }
     monitoring.ifPresent(this::addEdgesToMetrics);
     exposedPorts.forEach(this::addEdgesToExposedPort);
     return Collections.unmodifiableList(edges);

@@ -5,6 +5,7 @@
       "dev.slipway.embedded.*",
       "dev.slipway.junit5.*",
       "dev.slipway.kubernetes.*",
+      "dev.slipway.mesh.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"
     })

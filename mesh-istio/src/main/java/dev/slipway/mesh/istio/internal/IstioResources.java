@@ -3,11 +3,13 @@ package dev.slipway.mesh.istio.internal;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.MeshPlan;
 import dev.slipway.mesh.istio.Istio;
+import io.fabric8.istio.api.api.networking.v1alpha3.ServiceEntry;
 import io.fabric8.istio.api.api.networking.v1alpha3.Sidecar;
 import io.fabric8.istio.api.api.security.v1beta1.AuthorizationPolicy;
 import io.fabric8.istio.api.api.security.v1beta1.PeerAuthentication;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,7 @@ final class IstioResources {
   static final String AUTHORIZATION_POLICY = "AuthorizationPolicy";
   static final String SIDECAR = "Sidecar";
 
+  static final String SERVICE_ENTRY = "ServiceEntry";
   static final String SECURITY = "security.istio.io/";
   static final String NETWORKING = "networking.istio.io/";
   private static final String STABLE = "v1";
@@ -37,17 +40,21 @@ final class IstioResources {
 
   /** Returns all kinds that can be rendered, in every version. */
   static Stream<ServedKind> all() {
-    return Stream.of(PEER_AUTHENTICATION, AUTHORIZATION_POLICY, SIDECAR)
+    return Stream.of(PEER_AUTHENTICATION, AUTHORIZATION_POLICY, SIDECAR, SERVICE_ENTRY)
         .flatMap(kind ->
             Stream.of(STABLE, BETA)
                 .map(version ->
                     new ServedKind(
-                        (kind.equals(SIDECAR) ? NETWORKING : SECURITY) + version, kind)));
+                        (Set.of(SIDECAR, SERVICE_ENTRY).contains(kind) ? NETWORKING : SECURITY)
+                            + version,
+                        kind)));
   }
 
-  /** Returns the kinds that are rendered for this mesh, in every version. */
+  /** Returns the kinds that every cluster in this mesh needs, in every version. */
   static Stream<ServedKind> neededBy(Istio mesh) {
-    return all().filter(kind -> mesh.restrictsEgress() || !kind.kind().equals(SIDECAR));
+    return all()
+        .filter(kind -> !kind.kind().equals(SERVICE_ENTRY))
+        .filter(kind -> mesh.restrictsEgress() || !kind.kind().equals(SIDECAR));
   }
 
   HasMetadata peerAuthentication(ObjectMeta metadata, PeerAuthentication spec) {
@@ -84,6 +91,19 @@ final class IstioResources {
           .build();
     }
     return new io.fabric8.istio.api.networking.v1beta1.SidecarBuilder()
+        .withMetadata(metadata)
+        .withSpec(spec)
+        .build();
+  }
+
+  HasMetadata serviceEntry(ObjectMeta metadata, ServiceEntry spec) {
+    if (isStable(NETWORKING, SERVICE_ENTRY)) {
+      return new io.fabric8.istio.api.networking.v1.ServiceEntryBuilder()
+          .withMetadata(metadata)
+          .withSpec(spec)
+          .build();
+    }
+    return new io.fabric8.istio.api.networking.v1beta1.ServiceEntryBuilder()
         .withMetadata(metadata)
         .withSpec(spec)
         .build();

@@ -4,6 +4,7 @@ import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
+import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.mesh.Admission;
@@ -46,10 +47,18 @@ final class Policies {
           kinds.peerAuthentication(
               context.metadata(workload.role(), workload.name()),
               encryption(workload.party(), context)));
-      if (mesh.restrictsEgress() && mesh.dataPlane() == DataPlane.SIDECAR) {
+      if (restrictsEgress(mesh)) {
         objects.add(
             kinds.sidecar(
                 context.metadata(workload.role(), workload.name()), egress(workload, context)));
+      }
+    }
+    if (restrictsEgress(mesh)) {
+      for (KeyServerEntry entry : KeyServerEntry.of(context)) {
+        entry
+            .spec()
+            .map(spec -> kinds.serviceEntry(context.metadata(NodeRole.BROKER, entry.name()), spec))
+            .ifPresent(objects::add);
       }
     }
     for (CompanionPlan monitoringWorkload : context.plan().companions()) {
@@ -66,6 +75,10 @@ final class Policies {
               policy(admission, mesh, context)));
     }
     return objects.stream();
+  }
+
+  private static boolean restrictsEgress(Istio mesh) {
+    return mesh.restrictsEgress() && mesh.dataPlane() == DataPlane.SIDECAR;
   }
 
   /** Returns an object for the time while pods join the mesh, or nothing if it is omitted then. */
@@ -219,10 +232,19 @@ final class Policies {
                 ? context.namespace(callee.role())
                     + "/"
                     + service(context.plan().workload(callee.role()).orElseThrow())
-                : ANYWHERE)
+                : elsewhere(edge, workload, context))
         .distinct()
         .sorted()
         .toList();
+  }
+
+  private static String elsewhere(TrafficEdge edge, WorkloadPlan caller, RenderContext context) {
+    String own = service(caller);
+    return KeyServerEntry.of(context).stream()
+        .filter(entry -> entry.isEndOf(edge))
+        .map(entry -> entry.inSidecar(own.substring(own.lastIndexOf(".svc"))))
+        .findFirst()
+        .orElse(ANYWHERE);
   }
 
   /** Returns the full name of the headless Service, which is the suffix of its pods' names. */

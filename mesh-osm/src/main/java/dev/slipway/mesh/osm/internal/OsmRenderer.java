@@ -39,18 +39,23 @@ public final class OsmRenderer implements MeshRenderer<OpenServiceMesh> {
 
   @Override
   public Stream<ServedKind> kinds() {
-    return OsmResources.all();
+    return Stream.concat(
+        OsmResources.all(),
+        Stream.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM).map(EgressPolicies::kind));
   }
 
   @Override
   public Contribution contribute(OpenServiceMesh mesh, RenderContext context) {
     Contribution contribution =
         Contribution.of(
-            Admission.of(context.plan().traffic()).stream()
-                // Ports for all clients are excluded from the mesh, because no policy can allow a
-                // client without an identity.
-                .filter(admission -> !admission.ofAnybody())
-                .flatMap(admission -> policy(admission, context)));
+            Stream.concat(
+                Admission.of(context.plan().traffic()).stream()
+                    // Ports for all clients are excluded from the mesh, because no policy can allow
+                    // a
+                    // client without an identity.
+                    .filter(admission -> !admission.ofAnybody())
+                    .flatMap(admission -> policy(admission, context)),
+                EgressPolicies.of(mesh, context)));
     for (WorkloadPlan workload : context.plan().workloads()) {
       contribution =
           contribution.with(

@@ -8,7 +8,7 @@ import dev.slipway.mesh.osm.smi.TrafficTarget;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.stream.Stream;
 
-/** The kinds of the rendered objects. */
+/** The kinds of the objects that every cluster in the mesh has. */
 final class OsmResources {
   private OsmResources() {}
 
@@ -18,12 +18,14 @@ final class OsmResources {
   }
 
   /**
-   * Avoids fabric8's warnings about these kinds and the MeshConfig, which have no stable version.
+   * Avoids fabric8's warnings about these kinds, Egress and the MeshConfig, which have no stable
+   * version.
    */
   static void acceptAlphaVersions() {
     Stream.of(SmiTcpRoute.class, TrafficTarget.class)
         .forEach(kind ->
             UnstableVersions.accept(HasMetadata.getPlural(kind), HasMetadata.getVersion(kind)));
+    UnstableVersions.accept("egresses", EgressPolicies.VERSION);
     Stream.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM)
         .forEach(
             mesh -> UnstableVersions.accept("meshconfigs", OsmLabels.of(mesh).configVersion()));

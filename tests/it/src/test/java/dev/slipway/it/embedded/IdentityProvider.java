@@ -31,13 +31,21 @@ public final class IdentityProvider implements AutoCloseable {
 
   private final InetAddress address;
   private final Optional<CertificateAuthority> ca;
+  private final String host;
   private MockOAuth2Server server;
   private final int port;
 
   /** Starts a server, with TLS if it has a CA. */
   public IdentityProvider(InetAddress address, Optional<CertificateAuthority> ca)
       throws IOException, GeneralSecurityException {
+    this(address, address.getHostAddress(), ca);
+  }
+
+  /** Starts a server that brokers reach by a host name. */
+  public IdentityProvider(InetAddress address, String host, Optional<CertificateAuthority> ca)
+      throws IOException, GeneralSecurityException {
     this.address = address;
+    this.host = host;
     this.ca = ca;
     this.port = freePort();
     this.server = started();
@@ -55,18 +63,18 @@ public final class IdentityProvider implements AutoCloseable {
     }
   }
 
+  public int port() {
+    return port;
+  }
+
   private String keys() {
-    return (ca.isPresent() ? "https://" : "http://")
-        + address.getHostAddress()
-        + ":"
-        + port
-        + "/default/jwks";
+    return (ca.isPresent() ? "https://" : "http://") + host + ":" + port + "/default/jwks";
   }
 
   private MockOAuth2Server started() throws IOException, GeneralSecurityException {
     Ssl tls = null;
     if (ca.isPresent()) {
-      String pem = ca.get().issue("provider", List.of(address.getHostAddress()));
+      String pem = ca.get().issue("provider", List.of(host));
       tls = new Ssl(new SslKeystore("", Pem.keyStore(pem, "JKS", new char[0])));
     }
     MockOAuth2Server started =

@@ -26,8 +26,6 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -152,7 +150,8 @@ class CompanySecurityClusterTest {
     store(name, "company-ca", first.certificate());
     store(name, "provider-ca", first.certificate());
     storeRules(name, "acme_state");
-    try (IdentityProvider provider = new IdentityProvider(addressForPods(), Optional.of(first))) {
+    try (IdentityProvider provider =
+        new IdentityProvider(real.addressForPods(), Optional.of(first))) {
       ClusterSpec spec = withIdentities(name, provider);
       KubernetesTarget target = real.target();
       try (KubernetesDeployment kafka = target.deploy(spec)) {
@@ -219,14 +218,6 @@ class CompanySecurityClusterTest {
         .monitoring(monitoring -> monitoring.rulesConfigMap("company-rules"))
         .inExistingNamespace(name)
         .build();
-  }
-
-  /** Returns the address of this computer in the network of the Kubernetes nodes. */
-  private InetAddress addressForPods() throws IOException {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(InetAddress.getByName(real.nodeAddresses().get(0)), 1);
-      return socket.getLocalAddress();
-    }
   }
 
   private PodResource broker(String name) {

@@ -13,6 +13,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +90,14 @@ final class RealCluster implements AfterEachCallback, AutoCloseable {
         .flatMap(node -> node.getStatus().getAddresses().stream())
         .map(NodeAddress::getAddress)
         .toList();
+  }
+
+  /** Returns the address of this computer that pods can reach. */
+  InetAddress addressForPods() throws IOException {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      socket.connect(InetAddress.getByName(nodeAddresses().get(0)), 1);
+      return socket.getLocalAddress();
+    }
   }
 
   int writes() {

@@ -29,6 +29,7 @@ import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.mesh.osm.LocalProxyMode;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -252,6 +253,30 @@ enum MeshCase {
           .build();
     }
   },
+  /** Brokers that read signing keys at a name, at an address and at a Service. */
+  ISTIO_SIGNING_KEYS(34) {
+    @Override
+    ClusterSpec spec() {
+      return withProviders(cluster().kraft().kafka(1).mesh(istio().restrictingEgress()));
+    }
+  },
+
+  /** The same in Open Service Mesh. */
+  OSM_SIGNING_KEYS(34) {
+    @Override
+    ClusterSpec spec() {
+      return withProviders(cluster().kraft().kafka(1).mesh(OSM));
+    }
+  },
+
+  /** The same in its successor. */
+  FSM_SIGNING_KEYS(34) {
+    @Override
+    ClusterSpec spec() {
+      return withProviders(cluster().kraft().kafka(1).mesh(FSM));
+    }
+  },
+
   /** Brokers with an existing ZooKeeper. */
   ISTIO_EXISTING_ZOOKEEPER(34) {
     @Override
@@ -280,6 +305,26 @@ enum MeshCase {
             .consumerLag()
             .prometheus(p -> p.readBy("grafana", "dashboards"))
             .scrapedBy("prometheus", "monitoring"));
+  }
+
+  private static ClusterSpec withProviders(Sentence meshed) {
+    List<String> keys =
+        List.of(
+            "https://login.example.com/keys",
+            "https://203.0.113.7:8443/keys",
+            "http://keycloak.auth.svc:8080/keys");
+    return meshed
+        .listener("sso0", 9_100)
+        .listener("sso1", 9_101)
+        .listener("sso2", 9_102)
+        .secured(security ->
+            keys.forEach(url ->
+                security.listener(
+                    "sso" + keys.indexOf(url),
+                    listener ->
+                        listener.oauth(
+                            provider -> provider.issuer(url).signingKeys(url).audience("kafka")))))
+        .build();
   }
 
   private static Sentence withExposedPrometheus(Sentence meshed) {

@@ -15,7 +15,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that every object is valid by the schemas of the meshes. */
 class MeshSchemasTest {
   private static final Set<String> OWN_GROUPS =
-      Set.of("access.smi-spec.io", "specs.smi-spec.io", "security.istio.io", "networking.istio.io");
+      Set.of(
+          "access.smi-spec.io",
+          "specs.smi-spec.io",
+          "policy.openservicemesh.io",
+          "security.istio.io",
+          "networking.istio.io");
   private static final CrdSchemas SCHEMAS = CrdSchemas.read();
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
