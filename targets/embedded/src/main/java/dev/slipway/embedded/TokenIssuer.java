@@ -71,7 +71,7 @@ final class TokenIssuer {
     if (user.serviceAccount().isPresent()) {
       return Optional.of(
           TokenClaims.json(
-              "slipway",
+              ProviderTokens.EMBEDDED_ISSUER,
               SecurityPlan.audience(plan.cluster().spec()),
               "sub",
               user.principal(),

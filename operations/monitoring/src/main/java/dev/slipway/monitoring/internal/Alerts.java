@@ -1,6 +1,5 @@
 package dev.slipway.monitoring.internal;
 
-import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -65,9 +64,9 @@ final class Alerts {
       addDiskAlerts(alerts);
       addChangeAlerts(alerts);
       SecurityPlan.of(plan).ifPresent(security -> addCertificateAlerts(alerts));
-      SecurityPlan.of(plan)
-          .filter(security -> security.accepts(Authentication.OAUTH))
-          .ifPresent(security -> addProviderAlert(alerts));
+      if (JmxExporterRules.readsKeys(plan)) {
+        addProviderAlert(alerts);
+      }
     }
     if (plan.monitoring()
         .flatMap(monitoring -> monitoring.companion(CompanionPlan.Role.LAG_EXPORTER))

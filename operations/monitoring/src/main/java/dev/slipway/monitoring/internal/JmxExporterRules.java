@@ -9,6 +9,7 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.MonitoringPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,8 +107,17 @@ final class JmxExporterRules {
             .flatMap(MonitoringPlan::rules)
             .or(() -> plan.spec().monitoring().flatMap(MonitoringSpec::rules)),
         plan.spec().monitoring().flatMap(MonitoringSpec::agent).isPresent(),
-        plan.listeners().stream()
-            .anyMatch(listener -> listener.security().accepts(Authentication.OAUTH)));
+        readsKeys(plan));
+  }
+
+  /** Checks whether brokers read signing keys from a server. */
+  static boolean readsKeys(ClusterPlan plan) {
+    return SecurityPlan.of(plan)
+        .filter(security ->
+            security.accepts(Authentication.OAUTH)
+                || (security.accepts(Authentication.SERVICE_ACCOUNT_TOKEN)
+                    && !security.storesSigningKeys()))
+        .isPresent();
   }
 
   String text() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -77,6 +79,27 @@ class ConfigHashesTest {
         .containsExactly(Map.entry("c-controller-0", "214009fcd95a"));
     assertThat(controllerHashes(1, kraft -> kraft.storage(StorageSpec.persistent("1Gi")), facts))
         .containsExactly(Map.entry("c-controller-0", "30c5a76c5f27"));
+  }
+
+  /** Tests that brokers get the handler of tokens at their next start, and don't restart for it. */
+  @Test
+  void staysEqualAcrossSlipwayVersionsWithTokens() {
+    ClusterSpec spec =
+        ClusterSpec.builder()
+            .name("c")
+            .kraft(kraft -> kraft.controllers(1))
+            .kafka(kafka -> kafka.brokers(1).version("4.3.1"))
+            .security(SecuritySpec.builder().build())
+            .client(new ServiceAccount("checkout", "shop"))
+            .build();
+    KubernetesFacts facts =
+        KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").quorumMembers(1).build();
+    Manifests manifests =
+        Rendering.of(Planner.plan(spec, facts), Rendering.CURRENT, Patches.none());
+
+    assertThat(hashes(manifests, "c-broker"))
+        .containsExactly(Map.entry("c-broker-0", "1c13552c6b9d"));
+    assertThat(arguments(manifests, "c-broker")).last().asString().endsWith("AccountTokenHandler");
   }
 
   /** Tests the arguments, which the hashes of the test above leave out. */

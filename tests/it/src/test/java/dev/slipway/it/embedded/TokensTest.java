@@ -101,7 +101,7 @@ class TokensTest {
   }
 
   @Test
-  void readsNewSigningKeyFromIssuer() throws Exception {
+  void readsNewSigningKeyAndStartsWithoutIssuer() throws Exception {
     KeyPair former = KeyPairGenerator.getInstance("RSA").generateKeyPair();
     KeyPair next = KeyPairGenerator.getInstance("RSA").generateKeyPair();
     AtomicBoolean rotated = new AtomicBoolean();
@@ -133,6 +133,11 @@ class TokensTest {
 
       Until.met(() -> accepts(kafka, next));
       assertThat(accepts(kafka, former)).isFalse();
+
+      issuer.stop(0);
+      kafka.broker(0).stop();
+      kafka.broker(0).start();
+      assertThat(accepts(kafka, next)).isTrue();
     } finally {
       issuer.stop(0);
     }

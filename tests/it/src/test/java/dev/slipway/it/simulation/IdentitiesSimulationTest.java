@@ -9,6 +9,7 @@ import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OAuthSpec;
+import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
@@ -99,6 +100,33 @@ class IdentitiesSimulationTest {
     assertThat(target.diff(withCas(secured, 2, 0)).summary().risks()).isEmpty();
     target.deploy(withCas(secured, 2, 0)).close();
     assertThat(recorded()).isEmpty();
+  }
+
+  @Test
+  void keepsIssuerOfServiceAccountsForCallerThatCantReadIt() {
+    ClusterSpec spec =
+        cluster(secured)
+            .kafka(kafka -> kafka.version("4.3.1"))
+            .secured(security ->
+                security
+                    .signingKeys(COMPANY + "/keys")
+                    .user(
+                        "checkout",
+                        user ->
+                            user.serviceAccount(new ServiceAccount("checkout", "shop"))
+                                .write("orders")))
+            .build();
+    Caller limited = new Caller(simulation).failing("GET", "openid-configuration", 403);
+
+    assertThatThrownBy(() -> limited.target.deploy(spec))
+        .hasMessageContaining("system:service-account-issuer-discovery");
+    assertThat(limited.writes).isEmpty();
+
+    target.deploy(spec).close();
+    assertThat(limited.target.diff(spec).changes()).isEmpty();
+    assertThat(simulation.kafka.brokers())
+        .allSatisfy(
+            broker -> assertThat(broker.file).containsKey("sasl.oauthbearer.expected.issuer"));
   }
 
   @Test

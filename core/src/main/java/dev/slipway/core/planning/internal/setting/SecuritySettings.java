@@ -167,8 +167,14 @@ public final class SecuritySettings {
             TOKENS);
       }
       if (hasTokens && !hasProvider) {
+        // A pod gets Slipway's handler by its arguments, together with the jar that has it. Files
+        // also reach the pods of an earlier template.
         broker.topology(
-            prefix + IssuerSettings.HANDLER, OAUTH + "OAuthBearerValidatorCallbackHandler", TOKENS);
+            prefix + IssuerSettings.HANDLER,
+            inputs.facts() instanceof LoopbackFacts
+                ? ProviderTokens.originalHandler(ProviderTokens.SERVICE_ACCOUNT_HANDLER)
+                : OAUTH + "OAuthBearerValidatorCallbackHandler",
+            TOKENS);
       }
     }
   }
@@ -199,7 +205,7 @@ public final class SecuritySettings {
             prefix + "sasl.oauthbearer.jwks.endpoint.url",
             protocols.replaces(provider) ? ownKeys(folder) : provider.signingKeys(),
             TOKENS)
-        .topology(prefix + "sasl.oauthbearer.expected.issuer", provider.issuer(), TOKENS)
+        .topology(prefix + ProviderTokens.ISSUER, provider.issuer(), TOKENS)
         .topology(
             prefix + "sasl.oauthbearer.expected.audience",
             provider.audience()
@@ -238,7 +244,9 @@ public final class SecuritySettings {
     if (inputs.facts() instanceof KubernetesFacts kubernetes) {
       kubernetes
           .tokenIssuer()
-          .ifPresent(issuer -> broker.topology("sasl.oauthbearer.expected.issuer", issuer, TOKENS));
+          .ifPresent(issuer -> broker.topology(ProviderTokens.ISSUER, issuer, TOKENS));
+    } else if (new ListenerProtocols(inputs).signingKeys().isEmpty()) {
+      broker.topology(ProviderTokens.ISSUER, ProviderTokens.EMBEDDED_ISSUER, TOKENS);
     }
   }
 

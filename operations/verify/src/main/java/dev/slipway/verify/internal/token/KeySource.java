@@ -40,13 +40,18 @@ record KeySource(Map<String, ?> settings) {
         "signing-keys-" + UUID.nameUUIDFromBytes(url().getBytes(StandardCharsets.UTF_8)) + ".json");
   }
 
+  /** Returns the file with the CAs that the listener trusts. */
+  Path cas() {
+    return Path.of(String.valueOf(settings.get("ssl.truststore.location")));
+  }
+
   /** Reads the keys. The CA is read each time, since its file can change. */
   String read() throws IOException {
     URLConnection connection = URI.create(url()).toURL().openConnection();
     connection.setConnectTimeout(TIMEOUT_MILLIS);
     connection.setReadTimeout(TIMEOUT_MILLIS);
     connection.setRequestProperty("Accept", "application/jwk-set+json, application/json");
-    Path cas = Path.of(String.valueOf(settings.get("ssl.truststore.location")));
+    Path cas = cas();
     // Without a file of its own, the listener has that with the CAs of the cluster.
     if (connection instanceof HttpsURLConnection tls
         && String.valueOf(cas.getFileName()).startsWith(SecurityPlan.KEY_STORE_PREFIX)) {

@@ -5,6 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -32,6 +35,9 @@ final class ProviderKeys implements AutoCloseable {
   /** The time for which a refused token holds up a network thread. */
   private static final long WAIT_SECONDS = 1;
 
+  /** The network threads of a broker share the keys, so that all refuse a withdrawn key at once. */
+  private static final Map<List<Path>, ProviderKeys> OPEN = new HashMap<>();
+
   private final KeySource source;
   private final AtomicBoolean isPaused = new AtomicBoolean();
   private final ScheduledExecutorService thread =
@@ -42,6 +48,7 @@ final class ProviderKeys implements AutoCloseable {
       });
   private volatile @Nullable JsonWebKeySet keys;
   private volatile @Nullable String text;
+  private int users;
 
   private ProviderKeys(KeySource source) {
     this.source = source;
@@ -53,8 +60,17 @@ final class ProviderKeys implements AutoCloseable {
    * @throws KafkaException if there are neither. Such a broker must lead no partition, since it
    *     would refuse all clients of the provider
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
   static ProviderKeys open(KeySource source) {
+    synchronized (OPEN) {
+      ProviderKeys shared =
+          OPEN.computeIfAbsent(List.of(source.copy(), source.cas()), first -> start(source));
+      shared.users++;
+      return shared;
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
+  private static ProviderKeys start(KeySource source) {
     ProviderKeys opened = new ProviderKeys(source);
     boolean hasCopy = opened.loadCopy();
     try {
@@ -135,7 +151,7 @@ final class ProviderKeys implements AutoCloseable {
       return;
     }
     JsonWebKeySet parsed = parse(read);
-    // The network threads of a broker share its copy.
+    // Listeners with different CAs share the copy.
     synchronized (ProviderKeys.class) {
       Path next =
           Files.writeString(
@@ -160,6 +176,12 @@ final class ProviderKeys implements AutoCloseable {
 
   @Override
   public void close() {
+    synchronized (OPEN) {
+      if (--users > 0) {
+        return;
+      }
+      OPEN.values().remove(this);
+    }
     thread.shutdownNow();
     StaleKeysMetric.clear(this);
   }

@@ -78,6 +78,7 @@ public class ProviderTokenHandler implements AuthenticateCallbackHandler {
   public void close() {
     if (keys != null) {
       keys.close();
+      keys = null;
     }
   }
 }

@@ -11,15 +11,17 @@ import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions under which a listener accepts a token.
  *
+ * @param issuer null if any issuer is accepted whose token has the signature of a key
  * @param prefix the beginning of the principals
  * @param clockSkew the seconds for which an expired token stays valid
  */
 record TokenRules(
-    String issuer,
+    @Nullable String issuer,
     String audience,
     boolean requiresAudience,
     String userClaim,
@@ -31,7 +33,7 @@ record TokenRules(
   static TokenRules of(Map<String, ?> settings, String prefix) {
     List<?> audiences = (List<?>) value(settings, "sasl.oauthbearer.expected.audience");
     return new TokenRules(
-        value(settings, ISSUER).toString(),
+        (String) settings.get(ISSUER),
         audiences.get(0).toString(),
         // The compiler copies this constant, so brokers need no class of slipway-core.
         audiences.lastIndexOf(ProviderTokens.NO_AUDIENCE) < 1,

@@ -223,6 +223,7 @@ public final class DynamicConfigParts {
             .build();
     Container node = copy.getSpec().getContainers().get(0);
     node.getCommand().replaceAll(this::withoutStart);
+    NodeAgent.removeTokenArguments(node.getArgs());
     int timeouts = Collections.indexOfSubList(node.getArgs(), KafkaEntrypoint.CONNECTION_TIMEOUTS);
     if (timeouts >= 0) {
       node.getArgs()

@@ -212,6 +212,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
         && !isSet(MAX_SETUP_TIMEOUT)) {
       arguments.addAll(CONNECTION_TIMEOUTS);
     }
+    arguments.addAll(NodeAgent.tokenArguments(workload));
     return arguments;
   }
 

@@ -1,9 +1,12 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.internal.user.ProviderTokens;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -94,7 +97,7 @@ public final class NodeAgent {
           "VolumeState",
           "WaitingVoter");
 
-  /** The classes that validate the tokens of an identity provider. */
+  /** The classes that validate tokens. */
   static final List<String> TOKEN_CLASSES =
       List.of(
           "KeySource",
@@ -103,7 +106,14 @@ public final class NodeAgent {
           "TokenRules",
           "ValidToken",
           ProviderTokens.HANDLER,
-          ProviderTokens.QUALIFYING_HANDLER);
+          ProviderTokens.QUALIFYING_HANDLER,
+          ProviderTokens.SERVICE_ACCOUNT_HANDLER);
+
+  private static final String TOKEN_HANDLER =
+      IssuerSettings.HANDLER
+          + "="
+          + ProviderTokens.PACKAGE
+          + ProviderTokens.SERVICE_ACCOUNT_HANDLER;
 
   private static final String JAR = pack(List.of());
 
@@ -145,11 +155,35 @@ public final class NodeAgent {
         : Map.of();
   }
 
-  /** Checks whether the nodes have a listener for the tokens of an identity provider. */
+  /** Checks whether the nodes have a listener for tokens. */
   static boolean validatesTokens(Workload workload) {
     return workload.role() == NodeRole.BROKER
         && workload.cluster().listeners().stream()
-            .anyMatch(listener -> listener.security().accepts(Authentication.OAUTH));
+            .anyMatch(listener ->
+                listener.security().accepts(Authentication.OAUTH)
+                    || acceptsServiceAccounts(listener));
+  }
+
+  private static boolean acceptsServiceAccounts(ListenerPlan listener) {
+    return listener.security().accepts(Authentication.SERVICE_ACCOUNT_TOKEN);
+  }
+
+  /** Returns the arguments with which the nodes validate the tokens of ServiceAccounts. */
+  static List<String> tokenArguments(Workload workload) {
+    return workload.cluster().listeners().stream()
+        .filter(listener -> workload.role() == NodeRole.BROKER && acceptsServiceAccounts(listener))
+        .flatMap(listener -> Stream.of("--override", SecurityPlan.prefix(listener) + TOKEN_HANDLER))
+        .toList();
+  }
+
+  /** Removes these arguments from those of a container, since they are no reason for a restart. */
+  static void removeTokenArguments(List<String> arguments) {
+    for (int value = arguments.size() - 1; value > 0; value--) {
+      if (arguments.get(value).endsWith(TOKEN_HANDLER)) {
+        arguments.remove(value);
+        arguments.remove(--value);
+      }
+    }
   }
 
   private static String pack(List<String> tokenClasses) {

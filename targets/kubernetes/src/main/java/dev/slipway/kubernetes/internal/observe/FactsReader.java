@@ -133,7 +133,7 @@ public final class FactsReader {
     running.protocol().ifPresent(facts::metadataProtocol);
     facts.zookeeperServers(running.servers());
     spec.security()
-        .flatMap(security -> new ServiceAccountTokens(client).issuer())
+        .flatMap(security -> new ServiceAccountTokens(client).issuer().or(running::tokenIssuer))
         .ifPresent(facts::tokenIssuer);
     ids.of(spec, running)
         .ifPresent(known -> facts.clusterId(known.id()).quorumMembers(known.members()));

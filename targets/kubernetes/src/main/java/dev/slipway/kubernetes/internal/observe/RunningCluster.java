@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.observe;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.user.IssuerSettings;
+import dev.slipway.core.internal.user.ProviderTokens;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -19,6 +20,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
  *     empty if none is stored
  * @param listeners the listeners in the brokers' configuration files, by broker
  * @param unqualifiedListeners the listeners in these files whose principals lack their issuer
+ * @param tokenIssuer the issuer of the tokens of ServiceAccounts in these files
  */
 record RunningCluster(
     Optional<ConfigMap> state,
@@ -45,7 +48,8 @@ record RunningCluster(
     Optional<BrokerProtocol> protocol,
     Set<Integer> servers,
     Map<String, BrokerListeners> listeners,
-    Set<String> unqualifiedListeners) {
+    Set<String> unqualifiedListeners,
+    Optional<String> tokenIssuer) {
   /**
    * Reads the state from the ConfigMaps and Secrets of the brokers. It is empty if the account may
    * not read them; the check of permissions then stops the deployment.
@@ -76,6 +80,7 @@ record RunningCluster(
         StateCodec.find(
             spec.name(),
             found.stream().filter(ConfigMap.class::isInstance).map(ConfigMap.class::cast));
+    Collection<Map<String, String>> files = BrokerConfigFiles.settings(found).values();
     return new RunningCluster(
         owner.map(ClusterState::object),
         owner.flatMap(kept -> kept.maskedSpec(providers.json())),
@@ -85,9 +90,12 @@ record RunningCluster(
         StateValues.of(owner).read(StateField.FEATURES).map(FeatureVersion::version),
         StateValues.of(owner).read(StateField.SERVERS),
         BrokerConfigFiles.listeners(found),
-        BrokerConfigFiles.settings(found).values().stream()
+        files.stream()
             .flatMap(settings -> IssuerSettings.unqualifiedListeners(settings).stream())
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        files.stream()
+            .flatMap(settings -> Stream.ofNullable(settings.get(ProviderTokens.ISSUER)))
+            .findFirst());
   }
 
   /** Returns the domain in the DNS names that the brokers advertise. */

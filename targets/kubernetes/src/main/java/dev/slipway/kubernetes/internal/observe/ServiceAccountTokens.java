@@ -19,24 +19,32 @@ public record ServiceAccountTokens(KubernetesClient client) {
   /** The path at which the API server publishes the keys that verify its tokens. */
   public static final String KEYS = "/openid/v1/jwks";
 
+  private static final String DISCOVERY = "/.well-known/openid-configuration";
   private static final Duration VALIDITY = Duration.ofDays(1);
 
   /** Returns the issuer; empty if the account may not read it. */
   Optional<String> issuer() {
-    return read("/.well-known/openid-configuration")
-        .map(text -> JsonTrees.parse(text).path("issuer").asText());
+    return read(DISCOVERY).map(text -> JsonTrees.parse(text).path("issuer").asText());
+  }
+
+  /** Returns the failure of a deployment that can't read the issuer, and has none stored. */
+  public static ApplyException unreadableIssuer() {
+    return unreadable(DISCOVERY, "this issuer");
   }
 
   /** Returns the keys as a JSON Web Key Set. */
   public String keys() {
-    return read(KEYS)
-        .orElseThrow(() ->
-            new ApplyException(
-                FailureCode.CREDENTIALS_UNAVAILABLE,
-                KEYS
-                    + " of the API server can't be read."
-                    + " The brokers need these keys to verify ServiceAccount tokens."
-                    + "\n  fix: bind the ClusterRole system:service-account-issuer-discovery to the account that deploys"));
+    return read(KEYS).orElseThrow(() -> unreadable(KEYS, "these keys"));
+  }
+
+  private static ApplyException unreadable(String path, String content) {
+    return new ApplyException(
+        FailureCode.CREDENTIALS_UNAVAILABLE,
+        path
+            + " of the API server can't be read. The brokers need "
+            + content
+            + " to verify ServiceAccount tokens."
+            + "\n  fix: bind the ClusterRole system:service-account-issuer-discovery to the account that deploys");
   }
 
   private Optional<String> read(String path) {

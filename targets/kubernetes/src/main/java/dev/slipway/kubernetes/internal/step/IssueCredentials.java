@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.user.PlannedUsers;
+import dev.slipway.core.internal.user.ProviderTokens;
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
@@ -9,6 +11,7 @@ import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.util.List;
@@ -60,11 +63,23 @@ final class IssueCredentials implements DeploymentStep {
   public void require(ClusterInspection cluster) {
     TargetContext target = cluster.context().target();
     SaslPasswords.of(target.client(), cluster.plan()).ifPresent(SaslPasswords::require);
+    if (lacksIssuer(cluster.plan())
+        && cluster.deployed().filter(IssueCredentials::lacksIssuer).isEmpty()) {
+      throw ServiceAccountTokens.unreadableIssuer();
+    }
     SecurityPlan.of(cluster.plan())
         .ifPresent(security ->
             new CredentialSources(target.writer(), security)
                 .requirePossible(
                     cluster.difference().observed(), cluster.deployed().map(ClusterPlan::spec)));
+  }
+
+  /** Checks whether brokers accept the tokens of ServiceAccounts without knowing their issuer. */
+  private static boolean lacksIssuer(ClusterPlan plan) {
+    return SecurityPlan.of(plan)
+            .filter(security -> security.accepts(Authentication.SERVICE_ACCOUNT_TOKEN))
+            .isPresent()
+        && plan.brokers().get(0).config().value(ProviderTokens.ISSUER).isEmpty();
   }
 
   @Override

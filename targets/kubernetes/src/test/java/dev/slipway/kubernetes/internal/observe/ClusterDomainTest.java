@@ -46,6 +46,7 @@ class ClusterDomainTest {
         Optional.empty(),
         Set.of(),
         Map.of(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 }
