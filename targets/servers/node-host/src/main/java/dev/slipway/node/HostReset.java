@@ -7,7 +7,24 @@ final class HostReset {
   /** The share of the heap that may stay in use. The next cluster needs the rest. */
   private static final double MAX_HEAP_RATIO = 0.25;
 
+  /** The used heap below which no collection is worth its pause. */
+  private static final long SMALL_HEAP_BYTES = 80L << 20;
+
   private final Map<Object, Object> properties = Map.copyOf(System.getProperties());
+  private long usedAfterCollection;
+
+  /**
+   * Collects the garbage of ended clusters if the used heap has doubled. The serial collector of
+   * JDK 25 enlarges the old generation up to its limit before it collects it.
+   */
+  void limitGarbage() {
+    long used = usedHeap();
+    usedAfterCollection = Math.min(usedAfterCollection, used);
+    if (used > Math.max(SMALL_HEAP_BYTES, 2 * usedAfterCollection)) {
+      System.gc();
+      usedAfterCollection = usedHeap();
+    }
+  }
 
   /** Restores the system properties, and throws if the heap stays full. */
   void run() {

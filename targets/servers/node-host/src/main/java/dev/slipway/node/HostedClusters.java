@@ -63,6 +63,7 @@ final class HostedClusters {
     cluster.nodes().clear();
     synchronized (this) {
       byChannel.remove(cluster.channel());
+      reset.limitGarbage();
       if (byChannel.isEmpty()) {
         reset.run();
       }
