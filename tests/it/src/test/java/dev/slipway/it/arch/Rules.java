@@ -146,6 +146,8 @@ final class Rules {
           BASE + "node.internal.windows.WindowsFiles.PENDING",
           BASE + "spring.AddressProperties.VALUES",
           BASE + "verify.internal.token.StaleKeysMetric.FAILING",
+          // Kafka creates the handlers that share an entry. Its key has the folder of one broker.
+          BASE + "verify.internal.token.ProviderKeys.OPEN",
           BASE + "embedded.internal.process.WarmJvm.OPEN",
           BASE + "spring.KafkaTestClasses.RUNNING",
           BASE + "spring.SpareCluster.PRESENT",
