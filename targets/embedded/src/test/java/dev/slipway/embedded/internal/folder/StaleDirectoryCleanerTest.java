@@ -59,7 +59,7 @@ class StaleDirectoryCleanerTest {
 
       new StaleDirectoryCleaner(user).sweep();
 
-      assertThat(child.toHandle().isAlive()).isFalse();
+      assertThat(ProcessIdentity.runs(child.toHandle())).isFalse();
     } finally {
       child.destroyForcibly();
     }
