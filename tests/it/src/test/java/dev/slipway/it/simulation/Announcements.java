@@ -117,6 +117,9 @@ record Announcements(
               .anyMatch(
                   change -> change.object().startsWith("Topic ") && mentions(change, "replicas"));
     }
+    if (write.resource().equals("persistentvolumes")) {
+      return has(Action.CREATE, "Trial volumes", "") || has(Action.REMOVE, "Trial volumes", "");
+    }
     if (Set.of("pods", "persistentvolumeclaims").contains(write.resource())
         && (write.name().isEmpty() || write.name().contains("-trial-"))) {
       // These objects have random names.

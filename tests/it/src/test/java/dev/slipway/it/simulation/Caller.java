@@ -363,11 +363,14 @@ final class Caller {
         !path.endsWith("reviews") && !String.valueOf(request.uri().getQuery()).contains("dryRun");
     Matcher object = PATH.matcher(path);
     boolean isNamespaced = object.matches();
+    boolean isVolume = path.contains("/persistentvolumes/");
     Write part =
         new Write(
             request.method(),
-            isNamespaced ? object.group(1) : "namespaces",
-            isNamespaced ? object.group(2) : path.replaceFirst(".*/namespaces/?", ""),
+            isNamespaced ? object.group(1) : isVolume ? "persistentvolumes" : "namespaces",
+            isNamespaced
+                ? object.group(2)
+                : path.replaceFirst(".*/(namespaces|persistentvolumes)/?", ""),
             fieldManager(request));
     if (isWrite) {
       requireLease(List.of(part));
@@ -383,7 +386,7 @@ final class Caller {
     }
     parts.add(part);
     return write(
-        isNamespaced ? object.group(1) + "/" + object.group(2) : "namespaces/",
+        part.resource() + "/" + (isNamespaced ? part.name() : ""),
         () -> {
           CompletableFuture<?> response = http.sendAsync(request, type);
           response.join();

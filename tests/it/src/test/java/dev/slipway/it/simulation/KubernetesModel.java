@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 final class KubernetesModel {
   private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
   private static final String NODE_ADDRESSES = "192.0.2.";
-  private static final int NODES = 3;
+  static final int NODES = 3;
 
   /** The class of the claims whose template names none. */
   static final String STORAGE_CLASS = "expandable";
@@ -91,7 +91,12 @@ final class KubernetesModel {
   /** The classes whose new claims get no volume. Their pods are never scheduled. */
   final Set<String> failingClasses = new HashSet<>();
 
+  final SchedulerModel scheduler = new SchedulerModel();
   final TrialModel trials;
+
+  /** The bytes on the volume of each ZooKeeper server or controller. */
+  long usedBytes = 100_000;
+
   private final Map<String, Integer> containerRestarts = new HashMap<>();
 
   /** The action after each write of the brokers' files. */
@@ -111,7 +116,7 @@ final class KubernetesModel {
     this.client = client;
     this.namespace = namespace;
     this.kafka = kafka;
-    this.trials = new TrialModel(client);
+    this.trials = new TrialModel(client, scheduler);
   }
 
   /** A port of a pod. */
@@ -142,7 +147,7 @@ final class KubernetesModel {
           new NodeBuilder()
               .withNewMetadata()
               .withName("node" + number)
-              .addToLabels("topology.kubernetes.io/zone", "zone-" + number)
+              .addToLabels(SchedulerModel.ZONE, "zone-" + number)
               .endMetadata()
               .withNewStatus()
 
@@ -386,18 +391,12 @@ final class KubernetesModel {
                     .build())
             .endMetadata()
             .withNewSpecLike(set.getSpec().getTemplate().getSpec())
-            .withNodeName("node" + (ordinal % NODES + 1))
             .endSpec()
             .build();
+    List<PersistentVolumeClaim> own = new ArrayList<>();
     for (PersistentVolumeClaim template : set.getSpec().getVolumeClaimTemplates()) {
       String claim = name(template) + "-" + name;
-      if (claims
-          .computeIfAbsent(claim, missing -> createClaim(template, claim))
-          .getStatus()
-          .getCapacity()
-          .isEmpty()) {
-        pod.getSpec().setNodeName(null);
-      }
+      own.add(claims.computeIfAbsent(claim, missing -> createClaim(template, claim)));
       pod.getSpec()
           .getVolumes()
           .add(
@@ -405,6 +404,9 @@ final class KubernetesModel {
                   .withName(name(template))
                   .withNewPersistentVolumeClaim(claim, false)
                   .build());
+    }
+    if (own.stream().noneMatch(claim -> claim.getStatus().getCapacity().isEmpty())) {
+      scheduler.place(pod.getSpec(), ordinal, own).ifPresent(pod.getSpec()::setNodeName);
     }
     pods.put(name, client.resource(pod).create());
     if (deleted.remove(name)) {

@@ -13,6 +13,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.dsl.NeedsKafka;
+import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -146,6 +149,32 @@ class ModelContractTest {
   void authorizesAsRealBroker() throws Exception {
     try (Deployment kafka = EmbeddedTarget.create().deploy(AuthorizerContract.SPEC)) {
       AuthorizerContract.check(kafka);
+    }
+  }
+
+  @Test
+  @Repeat
+  void joinsQuorumAsRealController() throws Exception {
+    try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(AutoJoinContract.SPEC);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      AutoJoinContract.makeDynamic(admin);
+      AutoJoinContract.check(
+          admin, id -> kafka.controller(id).stop(), id -> kafka.controller(id).start());
+
+      ClusterPlan plan = kafka.plan();
+      KafkaModel model = new KafkaModel();
+      Map<Integer, NodePlan> nodes =
+          plan.nodes().stream().collect(Collectors.toMap(NodePlan::id, node -> node));
+      IntConsumer start =
+          id -> {
+            ServerProcess process =
+                process(plan, Layout.DEDICATED, Objects.requireNonNull(nodes.get(id)));
+            model.start(process);
+            process.autoJoins = process.isController();
+          };
+      nodes.keySet().forEach(start::accept);
+      AutoJoinContract.check(
+          admin(model), id -> model.stop(Objects.requireNonNull(nodes.get(id)).name()), start);
     }
   }
 
@@ -377,19 +406,21 @@ class ModelContractTest {
     return new ServerProcess(node.name(), plan.spec().kafka().version(), files, () -> files);
   }
 
+  private static Admin admin(KafkaModel kafka) {
+    return ModelAdmin.of(
+        kafka,
+        (name, writes, request) -> {
+          while (kafka.step()) {
+            // Time passes between two requests.
+          }
+          return request.apply(ModelAdmin.Outcome.RESPONSE);
+        });
+  }
+
   private static Brokers model(ClusterPlan plan, Layout layout) {
     KafkaModel kafka = started(plan, layout);
-    Admin admin =
-        ModelAdmin.of(
-            kafka,
-            (name, writes, request) -> {
-              while (kafka.step()) {
-                // Time passes between two requests.
-              }
-              return request.apply(ModelAdmin.Outcome.RESPONSE);
-            });
     return new Brokers(
-        admin,
+        admin(kafka),
         () -> kafka.stop(plan.broker(2).name()),
         () -> kafka.start(process(plan, layout, plan.broker(2))));
   }

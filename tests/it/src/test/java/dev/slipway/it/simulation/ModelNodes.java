@@ -28,6 +28,7 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
 import dev.slipway.verify.internal.request.KafkaRequests;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -124,6 +125,16 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
       return name.equals(KafkaModel.AUTO_JOIN)
           ? Optional.of(Boolean.toString(controller.autoJoins))
           : Optional.ofNullable(controller.file.get(name));
+    });
+  }
+
+  @Override
+  public long usedBytes(Pod pod, String folder, Duration limit) throws IOException {
+    return simulation.read(() -> {
+      if (!kafka().running.containsKey(pod.getMetadata().getName()) || !kafka().responds()) {
+        throw new ConnectException("no response");
+      }
+      return simulation.kubernetes.usedBytes;
     });
   }
 

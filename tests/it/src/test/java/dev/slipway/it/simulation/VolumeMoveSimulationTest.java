@@ -165,7 +165,7 @@ class VolumeMoveSimulationTest {
     assertThatThrownBy(() -> target.deleteEmptiedVolumes().deploy(after))
         .hasMessageContainingAll("shop-broker-1 keeps its volume", "read-only file system");
     simulation.change("the class works", () -> kubernetes.trials.failure = "");
-    simulation.change("the metadata has grown", () -> kubernetes.trials.usedKibibytes = 500_000);
+    simulation.change("the metadata has grown", () -> kubernetes.usedBytes = 500_000L << 10);
     assertThatThrownBy(
             () -> target.deleteEmptiedVolumes().deploy(Pair.OTHER_VOLUMES.after.apply(before)))
         .hasMessageContaining("shop-controller-0 needs 489 MiB");

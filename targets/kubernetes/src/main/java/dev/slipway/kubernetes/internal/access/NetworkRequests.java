@@ -28,6 +28,7 @@ import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -146,6 +147,11 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
                       Objects.requireNonNull(named.get(name)),
                       new LogEnd(end.epoch(), end.offset())));
     }
+  }
+
+  @Override
+  public long usedBytes(Pod pod, String folder, Duration limit) throws IOException {
+    return DiskUsage.of(target.client(), pod, folder, limit);
   }
 
   @Override

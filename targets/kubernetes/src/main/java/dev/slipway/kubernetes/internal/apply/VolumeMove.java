@@ -29,6 +29,11 @@ public record VolumeMove(
     return VolumeExpansion.templates(set.getSpec()).get(0);
   }
 
+  /** Returns the planned placement of the pods. */
+  public PodPlacement placement() {
+    return new PodPlacement(set.getSpec().getTemplate().getSpec());
+  }
+
   /** Returns the size of the new volumes. */
   public long bytes() {
     return VolumeMoves.bytes(template());

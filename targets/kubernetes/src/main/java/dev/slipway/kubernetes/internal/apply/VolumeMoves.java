@@ -110,6 +110,11 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
     return all.stream().filter(move -> !move.claims().isEmpty()).toList();
   }
 
+  /** Returns the move of the nodes of one workload. */
+  public Optional<VolumeMove> of(WorkloadPlan workload) {
+    return all.stream().filter(move -> move.workload().role() == workload.role()).findFirst();
+  }
+
   /** Returns the claims that are still to be replaced. */
   public Stream<PersistentVolumeClaim> claims() {
     return all.stream().flatMap(move -> move.claims().values().stream());

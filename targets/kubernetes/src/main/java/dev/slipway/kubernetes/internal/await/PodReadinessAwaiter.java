@@ -141,6 +141,12 @@ public final class PodReadinessAwaiter {
                 .orElse(true));
   }
 
+  /** Waits until the pod of a node runs, so that it has its Kubernetes node and its volume. */
+  public void awaitRunning(String node) {
+    awaitCondition(
+        () -> Optional.ofNullable(watch.pods().get(node)).filter(PodHealth::runs).isPresent());
+  }
+
   /** Waits until no pod has one of these names. */
   public void awaitGone(Collection<String> names) {
     awaitCondition(() -> names.stream().noneMatch(watch.pods()::containsKey));

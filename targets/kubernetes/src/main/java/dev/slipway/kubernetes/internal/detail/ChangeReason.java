@@ -29,8 +29,10 @@ public enum ChangeReason {
   OTHER_VOLUME("it has %s, and is replaced by %s"),
   MOVING_NODE("it starts with a new volume"),
   SELECTED_NODE("for a moment, its claim template names the Kubernetes node of each new volume"),
+  BOTH_PLACEMENTS("until the last node has moved, its pods may also have the former placement"),
+  LEFT_PLACEMENTS("it was created during a move, and may have the former placement"),
   TRIAL_VOLUME(
-      "before each node moves, a pod tries a new volume on its Kubernetes node; both are deleted again"),
+      "before each node moves, a pod with the planned placement tries a new volume; both are deleted again"),
   LEFT_SELECTED_NODE(
       "an interrupted move has left the name of a Kubernetes node in its claim template"),
   LEFT_TRIAL("an interrupted move to other volumes may have left one"),

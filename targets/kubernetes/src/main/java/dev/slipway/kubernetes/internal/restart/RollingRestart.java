@@ -141,7 +141,13 @@ public final class RollingRestart {
                         List.of(node),
                         pod -> {
                           volumes.delete(node, pod);
-                          turns.following().ifPresent(volumes::anticipate);
+                          turns
+                              .following()
+                              .ifPresent(next -> {
+                                // The next trial must not take the place of this node.
+                                readiness.awaitRunning(node.name());
+                                volumes.anticipate(next);
+                              });
                         });
             volumes.copy(node, () -> precautions.runRestart(node, restart));
           });

@@ -14,6 +14,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.core.replica.PartitionReplicas;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,9 @@ public interface NodeRequests extends BrokerSecurity.Source {
   void readLogEnds(
       int broker, List<PartitionReplicas> partitions, BiConsumer<PartitionReplicas, LogEnd> ends)
       throws IOException;
+
+  /** Returns the bytes that a folder uses in the running pod of a node. */
+  long usedBytes(Pod pod, String folder, Duration limit) throws IOException;
 
   /** Reads the settings of topics from the log of the KRaft controllers. */
   TopicSettingsLog topicSettings() throws IOException;

@@ -94,6 +94,7 @@ final class ApplyStatefulSets implements DeploymentStep {
     stopRemovedBrokers(rollout);
     context.applier().apply(workloads);
     SpreadRelaxation.run(rollout);
+    difference.volumeMoves().open().forEach(move -> new MovePlacement(rollout, move).begin());
     RestartPods.replaceIdle(rollout);
     rollout.decommission().awaitTermination(rollout.access(), pods.watch());
     context.tracker().report("apply", "the StatefulSets are applied");

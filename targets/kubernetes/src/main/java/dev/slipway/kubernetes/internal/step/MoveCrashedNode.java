@@ -32,8 +32,8 @@ final class MoveCrashedNode implements DeploymentStep {
                 && difference.observed().like(move.set()).isPresent()
                 && areFormed(difference)) {
               rollout.access().updatePlan(rollout.plan());
-              VolumeTrial.deletingAfterFailure(
-                  rollout, () -> new NodeMove(rollout, move).replaceCrashed(node, pod));
+              new TrialCleanup(rollout)
+                  .afterFailureOf(() -> new NodeMove(rollout, move).replaceCrashed(node, pod));
             }
           });
     }

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -10,9 +9,9 @@ import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
-import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.NotCompared;
+import dev.slipway.kubernetes.internal.detail.Cause;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
@@ -35,13 +34,17 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Moves nodes to {@linkplain VolumeMoves other volumes}, ZooKeeper servers and controllers before
- * brokers. In a change with several stages, they move in the last one.
+ * brokers. In a change with several stages, they move in the last one. {@link RestartPods} lists
+ * and moves the {@linkplain MovesInsteadOfRestarts nodes that also have to restart}.
  */
 final class MoveVolumes implements DeploymentStep {
 
@@ -54,11 +57,15 @@ final class MoveVolumes implements DeploymentStep {
 
   @Override
   public List<ChangeStep> changes(Difference difference) {
+    return changes(difference, MovesInsteadOfRestarts.of(difference, true));
+  }
+
+  private static List<ChangeStep> changes(Difference difference, Set<String> earlier) {
     VolumeMoves moves = difference.volumeMoves();
     List<ChangeStep> steps = new ArrayList<>();
     for (VolumeMove move : moves.all()) {
       if (!move.claims().isEmpty()) {
-        steps.add(step(difference.rendered().plan(), move));
+        steps.addAll(steps(difference, move, node -> !earlier.contains(node), Map.of()));
       } else if (difference
           .observed()
           .like(move.set())
@@ -72,6 +79,7 @@ final class MoveVolumes implements DeploymentStep {
                     ChangeItem.of(
                         Action.PATCH, move.set(), ChangeReason.LEFT_SELECTED_NODE.of()))));
       }
+      steps.addAll(restarts(difference, move));
     }
     if (moves.isRecorded() && moves.open().isEmpty()) {
       steps.addAll(
@@ -83,26 +91,69 @@ final class MoveVolumes implements DeploymentStep {
     return steps;
   }
 
-  private static ChangeStep step(ClusterPlan plan, VolumeMove move) {
+  /** Returns the restarts of pods that an earlier call has left with both placements. */
+  private static List<ChangeStep> restarts(Difference difference, VolumeMove move) {
     NodeRole role = move.workload().role();
+    return DeploymentSteps.step(
+        Kind.RESTART,
+        subject(role),
+        MovePlacement.withBoth(move, difference.pods()).stream()
+            .filter(pod ->
+                !difference.restarts().containsKey(pod)
+                    && nodes(move, pod::equals).findAny().isEmpty())
+            .map(pod ->
+                ChangeItem.of(
+                    Action.RESTART,
+                    ChangeSubject.node(difference.rendered().plan(), role, pod),
+                    ChangeReason.LEFT_PLACEMENTS.of()))
+            .toList());
+  }
+
+  /**
+   * Returns the step that moves some nodes, if there are any.
+   *
+   * @param causes the other causes of their restarts, by node
+   */
+  static List<ChangeStep> steps(
+      Difference difference,
+      VolumeMove move,
+      Predicate<String> which,
+      Map<String, ? extends List<? extends Cause>> causes) {
+    List<NodePlan> nodes = nodes(move, which).toList();
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    List<Cause> ofSet = new ArrayList<>(List.of(ChangeReason.SELECTED_NODE.of()));
+    if (!MovePlacement.former(move, difference).isEmpty()) {
+      ofSet.add(ChangeReason.BOTH_PLACEMENTS.of());
+    }
     List<ChangeItem> items = new ArrayList<>();
     items.add(ChangeItem.of(Action.CREATE, TRIALS, ChangeReason.TRIAL_VOLUME.of()));
-    items.add(ChangeItem.of(Action.PATCH, move.set(), ChangeReason.SELECTED_NODE.of()));
-    move.claims()
-        .forEach((node, claim) -> {
-          items.add(
-              ChangeItem.of(
-                  Action.REMOVE,
-                  claim,
-                  ChangeReason.OTHER_VOLUME.of(
-                      VolumeMove.storage(claim), VolumeMove.storage(move.template()))));
-          items.add(
-              ChangeItem.of(
-                  Action.RESTART,
-                  ChangeSubject.node(plan, role, node.name()),
-                  ChangeReason.MOVING_NODE.of()));
-        });
-    return step(move, items);
+    items.add(new ChangeItem(Action.PATCH, ChangeSubject.of(move.set()), ofSet));
+    for (NodePlan node : nodes) {
+      List<Cause> all = new ArrayList<>(List.of(ChangeReason.MOVING_NODE.of()));
+      Optional.ofNullable(causes.get(node.name())).ifPresent(all::addAll);
+      items.add(deletion(move, node));
+      items.add(
+          new ChangeItem(
+              Action.RESTART,
+              ChangeSubject.node(difference.rendered().plan(), move.workload().role(), node.name()),
+              all));
+    }
+    return List.of(step(move, items));
+  }
+
+  private static Stream<NodePlan> nodes(VolumeMove move, Predicate<String> which) {
+    return move.claims().keySet().stream().filter(node -> which.test(node.name()));
+  }
+
+  private static ChangeItem deletion(VolumeMove move, NodePlan node) {
+    PersistentVolumeClaim claim = Objects.requireNonNull(move.claims().get(node));
+    return ChangeItem.of(
+        Action.REMOVE,
+        claim,
+        ChangeReason.OTHER_VOLUME.of(
+            VolumeMove.storage(claim), VolumeMove.storage(move.template())));
   }
 
   private static ChangeStep step(VolumeMove move, List<ChangeItem> items) {
@@ -113,16 +164,28 @@ final class MoveVolumes implements DeploymentStep {
     return NameList.noun(role) + "s";
   }
 
-  private static long copiedByBrokers(ClusterInspection cluster) {
-    return ofBrokers(cluster).stream()
-        .flatMap(move -> move.claims().keySet().stream())
-        .mapToLong(broker -> safety(cluster).map(safety -> safety.held(broker.id())).orElse(0L))
-        .sum();
+  /** Returns the work of steps, in which the move of some brokers says how much they copy. */
+  static Work withAmount(
+      ClusterInspection cluster, List<ChangeStep> steps, Predicate<String> which) {
+    long bytes =
+        ofBrokers(cluster).stream()
+            .flatMap(move -> nodes(move, which))
+            .mapToLong(broker -> safety(cluster).map(safety -> safety.held(broker.id())).orElse(0L))
+            .sum();
+    return Work.of(
+        steps.stream()
+            .map(step ->
+                step.kind() == Kind.MOVE_VOLUMES && step.subject().equals(subject(NodeRole.BROKER))
+                    ? new ChangeStep(
+                        step.kind(), Transfer.withAmount(step.subject(), bytes), step.changes())
+                    : step)
+            .toList());
   }
 
   @Override
   public Work inspect(ClusterInspection cluster) {
-    List<ChangeStep> steps = changes(cluster.difference());
+    Set<String> earlier = MovesInsteadOfRestarts.of(cluster.difference(), cluster.stage().isLast());
+    List<ChangeStep> steps = changes(cluster.difference(), earlier);
     if (cluster.difference().volumeMoves().open().isEmpty()) {
       return Work.of(steps);
     }
@@ -136,8 +199,8 @@ final class MoveVolumes implements DeploymentStep {
                         .forEach(broker -> single.addAll(safety.onlyOn(broker.id())))));
     single.removeAll(AddReplicas.growing(cluster));
     List<ChangeItem> deletions =
-        ChangeSet.of(steps).changes().stream()
-            .filter(item -> item.action() == Action.REMOVE)
+        cluster.difference().volumeMoves().open().stream()
+            .flatMap(move -> move.claims().keySet().stream().map(node -> deletion(move, node)))
             .toList();
     return Work.of(
             Kind.SETTINGS,
@@ -149,12 +212,7 @@ final class MoveVolumes implements DeploymentStep {
                         ChangeSubject.topic(topic),
                         ChangeReason.SECOND_REPLICAS.of()))
                 .toList())
-        .and(
-            Work.of(steps)
-                .describing(subject ->
-                    subject.equals(subject(NodeRole.BROKER))
-                        ? Transfer.withAmount(subject, copiedByBrokers(cluster))
-                        : subject))
+        .and(withAmount(cluster, steps, node -> !earlier.contains(node)))
         .withRisks(List.of(ChangeRisk.ofChanges(RiskCode.REPLACED_VOLUMES, deletions)));
   }
 
@@ -190,6 +248,13 @@ final class MoveVolumes implements DeploymentStep {
         permissions.add(new Permission(verb, "", "pods", namespace));
       }
       permissions.add(new Permission("delete", "apps", "statefulsets", namespace));
+      permissions.addAll(TrialCleanup.permissions(move));
+      if (move.workload().role() != NodeRole.BROKER
+          && move.claims().values().stream().anyMatch(move::shrinks)) {
+        for (String verb : List.of("get", "create")) {
+          permissions.add(new Permission(verb, "", "pods/exec", namespace));
+        }
+      }
     }
     return permissions;
   }
@@ -273,25 +338,31 @@ final class MoveVolumes implements DeploymentStep {
         || rollout.annotations().read(StateField.MOVING_VOLUMES).isEmpty()) {
       return;
     }
-    VolumeTrial.deleteAll(rollout);
-    for (VolumeMove move : rollout.difference().volumeMoves().open()) {
-      // An earlier step may have restarted a node whose claim an interrupted call had deleted.
-      List<NodePlan> nodes =
-          move.claims().entrySet().stream()
-              .filter(node -> NodeMove.exists(node.getValue(), rollout.context().client()))
-              .map(Map.Entry::getKey)
-              .toList();
-      if (!nodes.isEmpty()) {
-        VolumeTrial.deletingAfterFailure(
-            rollout,
-            () ->
-                rollout
-                    .pods()
-                    .restart()
-                    .replaceVolumes(move.workload(), nodes, new NodeMove(rollout, move)));
-      }
+    new TrialCleanup(rollout).delete();
+    for (VolumeMove move : rollout.difference().volumeMoves().all()) {
+      run(rollout, move, node -> true);
+      new MovePlacement(rollout, move).end();
     }
     rollout.annotations().write(StateField.GIVEN_UP_CLAIM, Set.of());
     rollout.annotations().write(StateField.MOVING_VOLUMES, Set.of());
+  }
+
+  /** Moves some nodes, unless they have moved in an earlier step. */
+  static void run(Rollout rollout, VolumeMove move, Predicate<String> which) {
+    List<NodePlan> nodes =
+        move.claims().entrySet().stream()
+            .filter(node ->
+                which.test(node.getKey().name())
+                    && NodeMove.exists(node.getValue(), rollout.context().client()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!nodes.isEmpty()) {
+      new TrialCleanup(rollout)
+          .afterFailureOf(() ->
+              rollout
+                  .pods()
+                  .restart()
+                  .replaceVolumes(move.workload(), nodes, new NodeMove(rollout, move)));
+    }
   }
 }

@@ -11,6 +11,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
+import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.StoppedContainer;
@@ -24,6 +25,7 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.spi.WorkloadContribution;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,21 +33,25 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Moves one node after the other to a new volume. A broker is stopped before its claim is deleted,
  * so that the last check sees every record that it has accepted.
  *
- * <p>The StatefulSet creates the new claim. Meanwhile its template names the pod's Kubernetes node,
- * so that the volume is in the same zone, and a broker keeps its rack.
+ * <p>The StatefulSet creates the new claim. Meanwhile its template names the Kubernetes node of the
+ * trial, so that the volume is where the trial has succeeded.
  */
 final class NodeMove implements VolumeReplacement {
 
@@ -57,12 +63,18 @@ final class NodeMove implements VolumeReplacement {
   private final Rollout rollout;
   private final VolumeMove move;
 
+  private final MovePlacement placement;
+
+  /** The Kubernetes nodes on which the trials have succeeded. */
+  private final Map<NodePlan, String> destinations = new HashMap<>();
+
   /** The trial that has begun while the node before starts. */
   private Optional<VolumeTrial> early = Optional.empty();
 
   NodeMove(Rollout rollout, VolumeMove move) {
     this.rollout = rollout;
     this.move = move;
+    this.placement = new MovePlacement(rollout, move);
   }
 
   /** Reads the partitions that the decisions about a broker need. */
@@ -79,7 +91,7 @@ final class NodeMove implements VolumeReplacement {
     return isSame(claim, client.resource(claim).get());
   }
 
-  private static boolean isSame(HasMetadata object, @Nullable HasMetadata now) {
+  static boolean isSame(HasMetadata object, @Nullable HasMetadata now) {
     return now != null && now.getMetadata().getUid().equals(object.getMetadata().getUid());
   }
 
@@ -111,30 +123,51 @@ final class NodeMove implements VolumeReplacement {
   public void anticipate(NodePlan next) {
     Pod pod = rollout.pods().watch().pods().get(next.name());
     if (pod != null && PodHealth.isReady(pod) && !claim(next).isMarkedForDeletion()) {
-      early = Optional.of(trial(next, pod));
+      early = Optional.of(new VolumeTrial(rollout, move, pod));
       try {
         early.get().begin();
-      } catch (KubernetesClientException refused) {
+      } catch (KubernetesClientException | NotReadyException refused) {
         // The trial repeats the request at its turn, and reports the failure then.
       }
     }
   }
 
-  /** Kafka knows the size of a broker's data. That of other nodes matters only if they shrink. */
-  private VolumeTrial trial(NodePlan node, Pod pod) {
-    return new VolumeTrial(
-        rollout,
-        move,
-        pod,
-        Optional.of(claim(node)).filter(old -> !isOfBrokers() && move.shrinks(old)));
+  private void tryVolume(NodePlan node) {
+    // Kafka knows the size of a broker's data. That of other nodes matters only if they shrink.
+    if (!isOfBrokers() && move.shrinks(claim(node))) {
+      require(node, VolumeMoveCheck.whyTooSmall(move, node, usedBytes(node)));
+    }
+    Pod pod = Objects.requireNonNull(rollout.pods().watch().pods().get(node.name()));
+    Optional<VolumeTrial> begun = early.filter(trial -> trial.isFor(pod));
+    if (early.isPresent() && begun.isEmpty()) {
+      new TrialCleanup(rollout).delete();
+    }
+    early = Optional.empty();
+    destinations.put(node, begun.orElseGet(() -> new VolumeTrial(rollout, move, pod)).run());
+    context().tracker().reach(List.of(node.name(), move.goal()));
   }
 
-  private void tryVolume(NodePlan node) {
-    Pod pod = Objects.requireNonNull(rollout.pods().watch().pods().get(node.name()));
-    VolumeTrial trial = early.filter(begun -> begun.isFor(pod)).orElseGet(() -> trial(node, pod));
-    early = Optional.empty();
-    require(node, VolumeMoveCheck.whyTooSmall(move, node, trial.run()));
-    context().tracker().reach(List.of(node.name(), move.goal()));
+  /** Measures the volume of a member of the quorum, or of another one if it has crashed. */
+  private long usedBytes(NodePlan node) {
+    Map<String, Pod> pods = rollout.pods().watch().pods();
+    Pod running =
+        Stream.concat(Stream.of(node), move.workload().nodes().stream())
+            .flatMap(one -> Stream.ofNullable(pods.get(one.name())))
+            .filter(PodHealth::isReady)
+            .findFirst()
+            .orElseThrow(() -> stopped(node, "no node with its data is ready"));
+    String folder =
+        new Workload(rollout.plan(), move.workload(), WorkloadContribution.none()).mount();
+    try {
+      return rollout.access().nodes().usedBytes(running, folder, context().tracker().left());
+    } catch (IOException e) {
+      throw stopped(
+          node,
+          "the size of its data can't be read in "
+              + Ownership.named(running)
+              + ": "
+              + e.getMessage());
+    }
   }
 
   private void requireSpace(NodePlan broker, ClusterAdmin admin, MoveSafety safety) {
@@ -251,7 +284,10 @@ final class NodeMove implements VolumeReplacement {
     KubernetesWriter writer = context().writer();
     BrokerShutdown shutdown = new BrokerShutdown(writer, rollout.plan(), context().tracker());
     // This comes first, since only a StatefulSet replaces a stopped pod after a kill of this call.
-    replaceTemplate(ClaimTemplates.forNode(move.template(), pod.getSpec().getNodeName()));
+    replaceTemplate(
+        destination(node, pod)
+            .map(name -> ClaimTemplates.forNode(move.template(), name))
+            .orElse(move.template()));
     // The pod of a deleted claim can't start with its volume again.
     boolean isStopped =
         isOfBrokers()
@@ -274,6 +310,7 @@ final class NodeMove implements VolumeReplacement {
         .annotations()
         .write(StateField.GIVEN_UP_CLAIM, Set.of(claim(node).getMetadata().getUid()));
     writer.delete(claim(node));
+    placement.usePlanned();
     writer.delete(pod);
     rollout
         .pods()
@@ -281,6 +318,17 @@ final class NodeMove implements VolumeReplacement {
         .awaitExisting(List.of(node.name()), List.of(), Set.of(pod.getMetadata().getUid()));
     awaitNewClaim(node);
     replaceTemplate(move.template());
+    placement.update();
+  }
+
+  /**
+   * Returns the Kubernetes node of a new volume. A node whose claim is deleted has had no trial.
+   */
+  private Optional<String> destination(NodePlan node, Pod pod) {
+    return Optional.ofNullable(destinations.get(node))
+        .or(() ->
+            Optional.ofNullable(pod.getSpec().getNodeName())
+                .filter(any -> TrialPlacement.of(rollout.plan(), move, pod).admitsPresentNode()));
   }
 
   /**
@@ -319,7 +367,13 @@ final class NodeMove implements VolumeReplacement {
   }
 
   private void replaceTemplate(PersistentVolumeClaim template) {
-    StatefulSet there = context().client().resource(move.set()).get();
+    new ClaimTemplates(context().writer(), context().applier(), context().tracker())
+        .replace(existingSet(rollout, move), List.of(template));
+  }
+
+  /** Reads the StatefulSet of a move. */
+  static StatefulSet existingSet(Rollout rollout, VolumeMove move) {
+    StatefulSet there = rollout.context().client().resource(move.set()).get();
     if (there == null) {
       throw new ApplyException(
           FailureCode.CONCURRENT_CHANGE,
@@ -329,8 +383,7 @@ final class NodeMove implements VolumeReplacement {
               + Ownership.named(move.set())
               + " was deleted during the move to other volumes\n  fix: deploy again to continue");
     }
-    new ClaimTemplates(context().writer(), context().applier(), context().tracker())
-        .replace(there, List.of(template));
+    return there;
   }
 
   private void awaitNewClaim(NodePlan node) {

@@ -40,10 +40,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Restarts {@linkplain OutdatedPods outdated pods} one at a time, ZooKeeper servers and controllers
- * before brokers. ZooKeeper servers that are to be removed end when the others have restarted.
+ * before brokers. ZooKeeper servers that are to be removed end when the others have restarted. A
+ * node that {@linkplain MovesInsteadOfRestarts also moves to another volume} does so at its turn.
  */
 final class RestartPods implements DeploymentStep {
 
@@ -54,11 +56,13 @@ final class RestartPods implements DeploymentStep {
 
   @Override
   public List<ChangeStep> changes(Difference difference) {
-    return changes(difference, difference.restarts());
+    return changes(difference, difference.restarts(), MovesInsteadOfRestarts.of(difference, true));
   }
 
   private static List<ChangeStep> changes(
-      Difference difference, Map<String, ? extends List<? extends Cause>> causes) {
+      Difference difference,
+      Map<String, ? extends List<? extends Cause>> causes,
+      Set<String> moving) {
     ClusterPlan plan = difference.rendered().plan();
     List<ChangeStep> steps = new ArrayList<>();
     for (WorkloadPlan workload : plan.workloads()) {
@@ -66,7 +70,7 @@ final class RestartPods implements DeploymentStep {
       List<ChangeItem> restarts = new ArrayList<>();
       for (String pod : PodNames.nodes(plan, role)) {
         List<? extends Cause> own = causes.get(pod);
-        if (own != null) {
+        if (own != null && !moving.contains(pod)) {
           List<Cause> all = new ArrayList<>(own);
           if (difference.rendered().isAloneWithoutVolume(role)) {
             all.add(ChangeReason.DATA_LOST.of());
@@ -75,6 +79,11 @@ final class RestartPods implements DeploymentStep {
         }
       }
       steps.addAll(DeploymentSteps.step(Kind.RESTART, subject(role, plan), restarts));
+      difference
+          .volumeMoves()
+          .of(workload)
+          .ifPresent(
+              move -> steps.addAll(MoveVolumes.steps(difference, move, moving::contains, causes)));
     }
     return steps;
   }
@@ -96,13 +105,15 @@ final class RestartPods implements DeploymentStep {
     Difference difference = cluster.difference().restarting(reported.keySet());
     // Only the comparison with Kafka shows the brokers that restart for a changed setting.
     TerminatingClaimCheck.check(difference, cluster.context().planner());
+    Set<String> moving = MovesInsteadOfRestarts.of(cluster.difference(), cluster.stage().isLast());
     List<ChangeStep> restarts =
         difference.restarts().isEmpty()
             ? List.of()
-            : changes(difference, RestartCauses.of(cluster).of(difference.restarts(), reported));
+            : changes(
+                difference, RestartCauses.of(cluster).of(difference.restarts(), reported), moving);
     RestartLosses losses =
         new RestartLosses(difference, restarts, cluster.stage().remaining(!restarts.isEmpty()));
-    return Work.of(restarts)
+    return MoveVolumes.withAmount(cluster, restarts, moving::contains)
         .withRisks(losses.risks())
         .withRisks(InterruptedTopics.of(cluster, losses))
         .and(Work.of(Kind.OBJECTS, "of nodes", unrecorded(cluster)));
@@ -194,10 +205,17 @@ final class RestartPods implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     PodOperations pods = rollout.pods();
+    Set<String> planned =
+        MovesInsteadOfRestarts.of(rollout.difference(), rollout.desired().isLast());
     for (WorkloadPlan workload : rollout.plan().workloads()) {
       List<String> outdated = pods.outdated(workload.role());
+      Set<String> moving =
+          outdated.stream()
+              .filter(name -> planned.contains(name) && pods.readiness().serves(name))
+              .collect(Collectors.toSet());
       if (workload.role() == NodeRole.ZOOKEEPER) {
-        restartServers(workload, outdated, rollout);
+        restartServers(
+            workload, outdated.stream().filter(name -> !moving.contains(name)).toList(), rollout);
       } else if (workload.role() == NodeRole.CONTROLLER && losesMetadata(rollout)) {
         restartWithBrokers(workload, outdated, rollout);
       } else if (workload.role() == NodeRole.BROKER && haveLostControllers(rollout)) {
@@ -214,24 +232,44 @@ final class RestartPods implements DeploymentStep {
             .run(
                 workload,
                 outdated.stream()
+                    .filter(name -> !moving.contains(name))
                     .filter(name -> !later || !pods.readiness().serves(name))
                     .toList());
       }
       if (DataValidation.of(rollout.plan()).contains(workload)) {
         new ExemptNodes(rollout.context().writer(), workload).write(Set.of());
       }
+      if (!moving.isEmpty()) {
+        move(workload, moving, rollout);
+      }
     }
 
-    pods.readiness().awaitAllReady();
-    BrokersWithData.write(
-        rollout.context().writer(),
-        rollout.plan(),
-        PodNames.nodes(rollout.plan(), NodeRole.BROKER));
+    recordData(rollout);
     pods.readiness()
         .awaitGone(
             ControllerRemoval.of(rollout.difference()).pods().stream()
                 .filter(pod -> !rollout.decommission().isDead(pod))
                 .toList());
+  }
+
+  /** Waits for all nodes, and records that an empty volume of a broker is a loss from now on. */
+  private static void recordData(Rollout rollout) {
+    rollout.pods().readiness().awaitAllReady();
+    BrokersWithData.write(
+        rollout.context().writer(),
+        rollout.plan(),
+        PodNames.nodes(rollout.plan(), NodeRole.BROKER));
+  }
+
+  /** Moves nodes to other volumes, after the work that also precedes {@link MoveVolumes}. */
+  private static void move(WorkloadPlan workload, Set<String> nodes, Rollout rollout) {
+    recordData(rollout);
+    new EndDrain().run(rollout);
+    rollout.context().tracker().beginStep(Kind.MOVE_VOLUMES);
+    new TrialCleanup(rollout).delete();
+    MoveVolumes.run(
+        rollout, rollout.difference().volumeMoves().of(workload).orElseThrow(), nodes::contains);
+    rollout.context().tracker().beginStep(Kind.RESTART);
   }
 
   /** Replaces the outdated pods that don't serve, unless the change has an order of its own. */

@@ -2,12 +2,10 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
-import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TransientErrors;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
@@ -17,6 +15,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -25,12 +24,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows that a node can get a new volume where its pod runs. A claim can't be renamed, so the
+ * Shows that a node can get a new volume with the planned placement, and finds the Kubernetes node
+ * for it. That is the present one, if the placement admits it. A claim can't be renamed, so the
  * volume of the trial is deleted again.
  */
 final class VolumeTrial {
@@ -38,24 +39,20 @@ final class VolumeTrial {
   private final Rollout rollout;
   private final VolumeMove move;
   private final Pod node;
-  private final Optional<PersistentVolumeClaim> measured;
+  private final TrialPlacement placement;
+  private boolean stays = true;
   private @Nullable PersistentVolumeClaim claim;
   private @Nullable Pod pod;
 
-  /**
-   * Creates the trial beside the pod of a node.
-   *
-   * @param measured a claim whose data is measured meanwhile
-   */
-  VolumeTrial(
-      Rollout rollout, VolumeMove move, Pod node, Optional<PersistentVolumeClaim> measured) {
+  /** Creates the trial for the pod of a node. */
+  VolumeTrial(Rollout rollout, VolumeMove move, Pod node) {
     this.rollout = rollout;
     this.move = move;
     this.node = node;
-    this.measured = measured;
+    this.placement = TrialPlacement.of(rollout.plan(), move, node);
   }
 
-  /** Checks whether the node still has the pod beside which this trial runs. */
+  /** Checks whether the node still has the pod for which this trial runs. */
   boolean isFor(Pod present) {
     return node.getMetadata().getUid().equals(present.getMetadata().getUid());
   }
@@ -64,18 +61,38 @@ final class VolumeTrial {
   void begin() {
     KubernetesWriter writer = rollout.context().writer();
     TrialObjects objects = objects();
-    PersistentVolumeClaim created = claim == null ? writer.create(objects.claim()) : claim;
-    claim = created;
-    pod = pod == null ? writer.create(objects.pod(created, measured)) : pod;
+    PersistentVolumeClaim created = claim;
+    if (created == null) {
+      stays = placement.admitsPresentNode() || isScheduled(writer.create(objects.probe()));
+      created = writer.create(objects.claim(stays));
+      claim = created;
+    }
+    pod = pod == null ? writer.create(objects.pod(created, stays)) : pod;
+  }
+
+  /** Returns the decision of the scheduler about a pod, and deletes the pod. */
+  private boolean isScheduled(Pod probe) {
+    Pod last = await(probe, now -> now.getSpec().getNodeName() != null || isUnschedulable(now));
+    rollout.context().writer().delete(probe);
+    if (last.getSpec().getNodeName() == null && !isUnschedulable(last)) {
+      throw failure("the scheduler hasn't handled the pod of the trial");
+    }
+    return last.getSpec().getNodeName() != null;
+  }
+
+  private static boolean isUnschedulable(Pod pod) {
+    return pod.getStatus().getConditions().stream()
+        .map(PodCondition::getReason)
+        .anyMatch("Unschedulable"::equals);
   }
 
   /**
-   * Completes the trial.
+   * Completes the trial, and returns when its volume is gone.
    *
-   * @return the bytes on the measured claim; 0 without one
+   * @return the name of the Kubernetes node on which the trial has run
    * @throws NotReadyException if the trial fails, or doesn't end within the time limit
    */
-  long run() {
+  String run() {
     rollout
         .context()
         .tracker()
@@ -92,13 +109,19 @@ final class VolumeTrial {
     } catch (KubernetesClientException e) {
       throw TransientErrors.isTransient(e) ? e : failure(ApiServerError.reason(e));
     }
-    String message = await(Objects.requireNonNull(claim), Objects.requireNonNull(pod)).strip();
-    warnIfRetained(Objects.requireNonNull(claim));
-    if (measured.isPresent() && !message.matches("\\d{1,15}")) {
-      throw failure("the size of its data can't be read");
+    Pod last =
+        await(
+            Objects.requireNonNull(pod),
+            now -> end(now).isPresent() || "Failed".equals(now.getStatus().getPhase()));
+    requireSuccess(Objects.requireNonNull(claim), last);
+    rollout.context().tracker().reach(last.getMetadata().getUid());
+    Optional<String> left = new TrialCleanup(rollout).deleteAndAwait();
+    if (left.isPresent()) {
+      throw stopped(
+          left.get() + " of its trial isn't deleted yet, and may take the space of the new volume",
+          "check the provisioner of the StorageClass");
     }
-    deleteAll(rollout);
-    return measured.isPresent() ? Long.parseLong(message) * 1024 : 0;
+    return (stays ? node : last).getSpec().getNodeName();
   }
 
   private TrialObjects objects() {
@@ -116,21 +139,18 @@ final class VolumeTrial {
                 .inNamespace(node.getMetadata().getNamespace())
                 .withName(move.set().getSpec().getServiceName())
                 .get()),
-        node,
+        placement,
         UUID.randomUUID().toString().substring(0, 6));
   }
 
-  /** Returns the termination message of a trial that succeeds. */
-  private String await(PersistentVolumeClaim claim, Pod pod) {
+  /** Returns a pod when it meets a condition, or when the time limit has passed. */
+  private Pod await(Pod pod, Predicate<Pod> condition) {
     Resource<Pod> trial = rollout.context().client().resource(pod);
     Pod last;
     try {
       last =
           trial.waitUntilCondition(
-              now ->
-                  now == null
-                      || end(now).isPresent()
-                      || "Failed".equals(now.getStatus().getPhase()),
+              now -> now == null || condition.test(now),
               rollout.context().tracker().deadline().leftMillis(),
               TimeUnit.MILLISECONDS);
     } catch (KubernetesClientTimeoutException e) {
@@ -139,6 +159,10 @@ final class VolumeTrial {
     if (last == null) {
       throw failure("the pod of the trial was deleted");
     }
+    return last;
+  }
+
+  private void requireSuccess(PersistentVolumeClaim claim, Pod last) {
     Optional<ContainerStateTerminated> end = end(last);
     String message = end.map(ContainerStateTerminated::getMessage).orElse("");
     if (end.filter(one -> one.getExitCode() == 0).isEmpty()) {
@@ -146,15 +170,14 @@ final class VolumeTrial {
           Stream.of(
                   PodHealth.of(last).map(PodHealth::reason).stream(),
                   Stream.of(message.strip()),
-                  whyUnbound(claim).stream(),
+                  whyUnbound(claim).filter(any -> !isUnschedulable(last) || stays).stream(),
                   warnings(claim),
-                  warnings(pod))
+                  warnings(last))
               .flatMap(texts -> texts)
               .filter(text -> !text.isEmpty())
               .distinct()
               .collect(Collectors.joining("; ")));
     }
-    return message;
   }
 
   /** Names the provisioner of an unbound claim. One that doesn't run issues no warning. */
@@ -182,66 +205,33 @@ final class VolumeTrial {
         .limit(2);
   }
 
-  private void warnIfRetained(PersistentVolumeClaim claim) {
-    if (move.classes()
-        .ofNew(move.template())
-        .filter(one -> "Retain".equals(one.getReclaimPolicy()))
-        .isPresent()) {
-      Optional.ofNullable(rollout.context().client().resource(claim).get())
-          .map(bound -> bound.getSpec().getVolumeName())
-          .ifPresent(volume ->
-              rollout
-                  .context()
-                  .tracker()
-                  .warn(
-                      "volumes",
-                      "the StorageClass retains PersistentVolume "
-                          + volume
-                          + ", which has no data; delete it and its disk"));
-    }
+  private NotReadyException failure(String reason) {
+    String present = node.getSpec().getNodeName();
+    String kept = stays ? "" : String.join(" and ", placement.keptLabels());
+    return stopped(
+        "a trial pod %s can't use %s: %s"
+            .formatted(
+                stays
+                    ? "on Kubernetes node " + present
+                    : "with the planned placement"
+                        + (kept.isEmpty() ? "" : " and the " + kept + " of " + present),
+                VolumeMove.storage(move.template()),
+                reason),
+        kept.isEmpty()
+            ? "remove this cause"
+            : "remove this cause, or name the permitted values of "
+                + kept
+                + " in the node affinity");
   }
 
-  private NotReadyException failure(String reason) {
+  private NotReadyException stopped(String reason, String fix) {
     return new NotReadyException(
         FailureCode.NODES_NOT_READY,
         VolumeMoveCheck.stoppedBefore(rollout.plan().name(), node.getMetadata().getName())
-            + "a trial pod on Kubernetes node %s can't use %s: %s\n  fix: remove this cause, and deploy again to continue. To take the move back, deploy the former storage"
-                .formatted(
-                    node.getSpec().getNodeName(), VolumeMove.storage(move.template()), reason),
+            + reason
+            + "\n  fix: "
+            + fix
+            + ", and deploy again to continue. To take the move back, deploy the former specification",
         List.of());
-  }
-
-  /** Runs work with trials, and leaves none of their objects if it fails. */
-  static void deletingAfterFailure(Rollout rollout, Runnable work) {
-    try {
-      work.run();
-    } catch (ProvisioningException failure) {
-      try {
-        deleteAll(rollout);
-      } catch (ProvisioningException | KubernetesClientException e) {
-        // The next deployment deletes them.
-        failure.addSuppressed(e);
-      }
-      throw failure;
-    }
-  }
-
-  /** Deletes the objects of all trials of a cluster, also those that a killed call has left. */
-  static void deleteAll(Rollout rollout) {
-    DeployContext context = rollout.context();
-    for (String namespace : PodNames.namespaces(rollout.plan())) {
-      for (Class<? extends HasMetadata> kind : List.of(Pod.class, PersistentVolumeClaim.class)) {
-        context
-            .client()
-            .resources(kind)
-            .inNamespace(namespace)
-            .withLabel(TrialObjects.LABEL, rollout.plan().name())
-            .list()
-            .getItems()
-            .stream()
-            .filter(object -> !object.isMarkedForDeletion())
-            .forEach(context.writer()::delete);
-      }
-    }
   }
 }

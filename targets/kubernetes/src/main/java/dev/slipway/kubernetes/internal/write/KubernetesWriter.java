@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -189,6 +190,23 @@ public final class KubernetesWriter {
     Resource<PersistentVolumeClaim> resource = resource(claim);
     admission.admitDeletionOfUnbound(claim);
     resource.lockResourceVersion(claim.getMetadata().getResourceVersion()).delete();
+  }
+
+  /**
+   * Gives the volume of a claim the reclaim policy {@code Delete}. It counts as the deletion of the
+   * claim, since a volume is in no namespace.
+   */
+  public void deleteWithClaim(PersistentVolume volume, PersistentVolumeClaim claim) {
+    Resource<PersistentVolume> resource = resource(volume);
+    admission.admitChange(claim, List.of(new Effect.Deletion(claim)));
+    // The API server refuses the patch if the volume has another claim meanwhile.
+    List<Map<String, String>> patch =
+        List.of(
+            Map.of(
+                "op", "test", "path", "/spec/claimRef/uid", "value", claim.getMetadata().getUid()),
+            Map.of("op", "add", "path", "/spec/persistentVolumeReclaimPolicy", "value", "Delete"));
+    resource.patch(
+        context(PatchType.JSON).build(), client.getKubernetesSerialization().asJson(patch));
   }
 
   /** Deletes an object with a grace period. */
