@@ -11,6 +11,7 @@ import dev.slipway.core.model.StorageSpec;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.change.Progress;
+import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.Repeat;
@@ -168,7 +169,12 @@ class VolumeMoveClusterTest {
       assertThat(traffic.lost(6)).isEmpty();
     }
     assertThat(uids).as("three former pods, the evicted one, and three moves").hasSize(7);
-    assertThat(pods(name)).allMatch(pod -> pod.getSpec().getNodeName().equals(nodes.get(2)));
+    assertThat(pods(name))
+        .extracting(pod -> pod.getSpec().getNodeName())
+        .doesNotContain(nodes.get(0));
+    assertThat(real.client().persistentVolumeClaims().inNamespace(name).list().getItems())
+        .extracting(claim -> claim.getMetadata().getAnnotations().get(ClaimTemplates.SELECTED_NODE))
+        .containsExactly(nodes.get(2), nodes.get(2), nodes.get(2));
     List<PersistentVolume> volumes =
         real.client().persistentVolumes().list().getItems().stream()
             .filter(volume -> name.equals(volume.getSpec().getStorageClassName()))

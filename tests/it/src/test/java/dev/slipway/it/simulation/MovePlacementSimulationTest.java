@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
@@ -45,7 +46,7 @@ class MovePlacementSimulationTest {
           "persistentvolumeclaims/data-shop-broker-1",
           "persistentvolumeclaims/data-shop-broker-2");
 
-  private static final Duration SHORT = Duration.ofSeconds(10);
+  private static final Duration SHORT = Duration.ofSeconds(5);
 
   private final Simulation simulation = Simulation.start(API.client());
   private final KubernetesModel kubernetes = simulation.kubernetes;
@@ -182,6 +183,10 @@ class MovePlacementSimulationTest {
 
     deploy(after);
 
+    assertThat(kubernetes.claims.values())
+        .allSatisfy(claim ->
+            assertThat(claim.getMetadata().getAnnotations())
+                .containsEntry("volume.kubernetes.io/selected-node", "node2"));
     assertThat(kubernetes.restarted).hasSize(3);
     assertComplete(after, "zone-2", "node2");
   }
@@ -198,6 +203,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void repairsPodThatOnlyThePlacementHasLeftPending() {
     deploy(before);
     ClusterSpec stranded = in("zone-2", before.kafka().storage());

@@ -22,10 +22,14 @@ final class SchedulerModel {
   /** The Kubernetes nodes of the volumes, by the uids of their claims. */
   private final Map<String, String> volumes = new HashMap<>();
 
-  /** Returns the Kubernetes node of a new pod; empty if none fits. */
-  Optional<String> place(PodSpec pod, int ordinal, List<PersistentVolumeClaim> claims) {
+  /**
+   * Returns the Kubernetes node of a new pod; empty if none fits.
+   *
+   * @param first the index of the Kubernetes node that is tried first
+   */
+  Optional<String> place(PodSpec pod, int first, List<PersistentVolumeClaim> claims) {
     Optional<String> chosen =
-        IntStream.range(ordinal, ordinal + KubernetesModel.NODES)
+        IntStream.range(first, first + KubernetesModel.NODES)
             .mapToObj(index -> "node" + (index % KubernetesModel.NODES + 1))
             .filter(node ->
                 !hasLocalVolumes

@@ -87,7 +87,16 @@ final class TrialModel {
                     .withName(volume.getPersistentVolumeClaim().getClaimName())
                     .require())
             .toList();
-    Optional<String> node = scheduler.place(pod.getSpec(), 0, claims);
+    // Of the pod affinity, the model knows only that of a probe to the pod of its node.
+    Optional<String> present =
+        Optional.of(pod).filter(any -> claims.isEmpty()).map(this::nodeOfTriedPod);
+    Optional<String> node =
+        scheduler
+            .place(
+                pod.getSpec(),
+                present.map(name -> Integer.parseInt(name.substring(4)) - 1).orElse(0),
+                claims)
+            .filter(chosen -> present.orElse(chosen).equals(chosen));
     if (node.isEmpty()) {
       report(
           pod,
@@ -125,6 +134,16 @@ final class TrialModel {
           """
               .formatted(failure.isEmpty() ? 0 : 1, failure));
     }
+  }
+
+  private String nodeOfTriedPod(Pod probe) {
+    return client
+        .pods()
+        .inNamespace(probe.getMetadata().getNamespace())
+        .withName(probe.getMetadata().getName().replaceFirst("-trial-.*", ""))
+        .require()
+        .getSpec()
+        .getNodeName();
   }
 
   private void report(Pod pod, String status) {

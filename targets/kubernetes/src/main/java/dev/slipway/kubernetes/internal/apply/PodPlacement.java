@@ -48,10 +48,13 @@ public record PodPlacement(PodSpec pod) {
         && spreadLabels().contains(label) == other.spreadLabels().contains(label);
   }
 
-  private Set<NodeSelectorRequirement> requirements(String label) {
+  /** Returns the requirements of each term for a label. */
+  private Set<Set<NodeSelectorRequirement>> requirements(String label) {
     return terms().stream()
-        .flatMap(term -> term.getMatchExpressions().stream())
-        .filter(requirement -> requirement.getKey().equals(label))
+        .map(term ->
+            term.getMatchExpressions().stream()
+                .filter(requirement -> requirement.getKey().equals(label))
+                .collect(Collectors.toSet()))
         .collect(Collectors.toSet());
   }
 
@@ -85,6 +88,12 @@ public record PodPlacement(PodSpec pod) {
     return pod.edit()
         .withNodeSelector(Map.of())
         .withAffinity(affinity.build())
+        .withTopologySpreadConstraints(
+            pod.getTopologySpreadConstraints().stream()
+                .filter(spread ->
+                    others.stream()
+                        .allMatch(one -> one.spreadLabels().contains(spread.getTopologyKey())))
+                .toList())
         .withTolerations(
             Stream.concat(
                     pod.getTolerations().stream(),

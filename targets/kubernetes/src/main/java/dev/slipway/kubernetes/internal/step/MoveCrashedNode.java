@@ -9,8 +9,8 @@ import dev.slipway.kubernetes.internal.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /**
- * Does the work of {@link MoveVolumes} early for a node that crashes, as with a full volume. The
- * steps in between would wait for that node.
+ * Does the work of {@link MoveVolumes} early for a node that crashes, as with a full volume, and
+ * for a broker that a killed call has stopped. The steps in between would wait for that node.
  */
 final class MoveCrashedNode implements DeploymentStep {
 
@@ -26,11 +26,13 @@ final class MoveCrashedNode implements DeploymentStep {
       move.claims()
           .forEach((node, claim) -> {
             Pod pod = difference.pods().get(node.name());
-            if (pod != null
-                && crashes(pod)
-                && !claim.isMarkedForDeletion()
-                && difference.observed().like(move.set()).isPresent()
-                && areFormed(difference)) {
+            if (pod == null || difference.observed().like(move.set()).isEmpty()) {
+              return;
+            }
+            if (difference.volumeMoves().haveGivenUp(claim) && NodeMove.isInterrupted(claim, pod)) {
+              rollout.access().updatePlan(rollout.plan());
+              new NodeMove(rollout, move).resume(node, pod);
+            } else if (crashes(pod) && !claim.isMarkedForDeletion() && areFormed(difference)) {
               rollout.access().updatePlan(rollout.plan());
               new TrialCleanup(rollout)
                   .afterFailureOf(() -> new NodeMove(rollout, move).replaceCrashed(node, pod));

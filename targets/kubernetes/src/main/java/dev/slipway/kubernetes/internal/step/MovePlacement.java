@@ -110,7 +110,7 @@ record MovePlacement(Rollout rollout, VolumeMove move) {
             .editMetadata()
             .addToAnnotations(BOTH, "true")
             .endMetadata()
-            .withSpec(move.placement().or(former()))
+            .withSpec(new PodPlacement(planned.getSpec()).or(former()))
             .build());
     replacePending(remaining);
   }
@@ -158,7 +158,6 @@ record MovePlacement(Rollout rollout, VolumeMove move) {
     DeployContext context = rollout.context();
     StatefulSet there = NodeMove.existingSet(rollout, move);
     StatefulSet set = move.set().edit().build();
-    set.getSpec().setTemplate(change.apply(set.getSpec().getTemplate()));
     // Other steps change these fields.
     set.getSpec().setReplicas(there.getSpec().getReplicas());
     set.getSpec()
@@ -168,6 +167,7 @@ record MovePlacement(Rollout rollout, VolumeMove move) {
             VolumeSpread.constraints(
                 VolumeSpread.preferring(rollout.difference().rendered(), move.workload().role())
                     .orElse(move.set())));
+    set.getSpec().setTemplate(change.apply(set.getSpec().getTemplate()));
     if (ClaimTemplates.nameNode(there)) {
       set.getSpec().setVolumeClaimTemplates(there.getSpec().getVolumeClaimTemplates());
     }

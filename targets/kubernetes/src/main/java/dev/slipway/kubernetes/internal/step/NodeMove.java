@@ -60,6 +60,9 @@ final class NodeMove implements VolumeReplacement {
 
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
+  /** The annotation of a former claim with the Kubernetes node on which its trial has succeeded. */
+  private static final String DESTINATION = "slipway.dev/moves-to";
+
   private final Rollout rollout;
   private final VolumeMove move;
 
@@ -122,14 +125,19 @@ final class NodeMove implements VolumeReplacement {
   @Override
   public void anticipate(NodePlan next) {
     Pod pod = rollout.pods().watch().pods().get(next.name());
-    if (pod != null && PodHealth.isReady(pod) && !claim(next).isMarkedForDeletion()) {
+    // Another Kubernetes node may be full or gone when the node's turn comes.
+    if (pod != null && PodHealth.isReady(pod) && !claim(next).isMarkedForDeletion() && stays(pod)) {
       early = Optional.of(new VolumeTrial(rollout, move, pod));
       try {
         early.get().begin();
-      } catch (KubernetesClientException | NotReadyException refused) {
+      } catch (KubernetesClientException refused) {
         // The trial repeats the request at its turn, and reports the failure then.
       }
     }
+  }
+
+  private boolean stays(Pod pod) {
+    return TrialPlacement.of(rollout.plan(), move, pod).admitsPresentNode();
   }
 
   private void tryVolume(NodePlan node) {
@@ -259,7 +267,7 @@ final class NodeMove implements VolumeReplacement {
             .warn(
                 "volumes",
                 node.name()
-                    + " has given up its former volume, and the other nodes have its data. If its new claim isn't bound, correct the StorageClass, or deploy the former storage");
+                    + " has given up its former volume, and the other nodes have its data. If its new claim isn't bound, correct the StorageClass, or deploy the former specification");
       }
       throw e;
     }
@@ -284,10 +292,7 @@ final class NodeMove implements VolumeReplacement {
     KubernetesWriter writer = context().writer();
     BrokerShutdown shutdown = new BrokerShutdown(writer, rollout.plan(), context().tracker());
     // This comes first, since only a StatefulSet replaces a stopped pod after a kill of this call.
-    replaceTemplate(
-        destination(node, pod)
-            .map(name -> ClaimTemplates.forNode(move.template(), name))
-            .orElse(move.template()));
+    selectDestination(node, pod);
     // The pod of a deleted claim can't start with its volume again.
     boolean isStopped =
         isOfBrokers()
@@ -309,26 +314,55 @@ final class NodeMove implements VolumeReplacement {
     rollout
         .annotations()
         .write(StateField.GIVEN_UP_CLAIM, Set.of(claim(node).getMetadata().getUid()));
+    if (!stays(pod) && destinations.containsKey(node)) {
+      writer.mergeUnrendered(
+          claim(node),
+          Map.of("metadata", Map.of("annotations", Map.of(DESTINATION, destinations.get(node)))));
+    }
     writer.delete(claim(node));
-    placement.usePlanned();
-    writer.delete(pod);
-    rollout
-        .pods()
-        .readiness()
-        .awaitExisting(List.of(node.name()), List.of(), Set.of(pod.getMetadata().getUid()));
-    awaitNewClaim(node);
-    replaceTemplate(move.template());
-    placement.update();
+    replacePod(node, pod);
   }
 
-  /**
-   * Returns the Kubernetes node of a new volume. A node whose claim is deleted has had no trial.
-   */
-  private Optional<String> destination(NodePlan node, Pod pod) {
-    return Optional.ofNullable(destinations.get(node))
-        .or(() ->
-            Optional.ofNullable(pod.getSpec().getNodeName())
-                .filter(any -> TrialPlacement.of(rollout.plan(), move, pod).admitsPresentNode()));
+  /** Checks whether a killed call has stopped a broker for its move to another Kubernetes node. */
+  static boolean isInterrupted(PersistentVolumeClaim claim, Pod pod) {
+    return claim.isMarkedForDeletion()
+        && claim.getMetadata().getAnnotations().containsKey(DESTINATION)
+        && StoppedContainer.isIn(pod);
+  }
+
+  /** Gives such a broker its new volume on the Kubernetes node of its trial. */
+  void resume(NodePlan broker, Pod pod) {
+    selectDestination(broker, pod);
+    replacePod(broker, pod);
+  }
+
+  /** Names the Kubernetes node of a new volume. A node whose claim is deleted has no new trial. */
+  private void selectDestination(NodePlan node, Pod pod) {
+    replaceTemplate(
+        Optional.ofNullable(destinations.get(node))
+            .or(() -> Optional.ofNullable(pod.getSpec().getNodeName()).filter(any -> stays(pod)))
+            .or(() ->
+                Optional.ofNullable(claim(node).getMetadata().getAnnotations().get(DESTINATION)))
+            .map(name -> ClaimTemplates.forNode(move.template(), name))
+            .orElse(move.template()));
+  }
+
+  /** Replaces the pod of a deleted claim, and returns when the new claim exists. */
+  private void replacePod(NodePlan node, Pod pod) {
+    placement.usePlanned();
+    context().writer().delete(pod);
+    try {
+      rollout
+          .pods()
+          .readiness()
+          .awaitExisting(List.of(node.name()), List.of(), Set.of(pod.getMetadata().getUid()));
+      awaitNewClaim(node);
+    } catch (NotReadyException e) {
+      placement.update();
+      throw e;
+    }
+    replaceTemplate(move.template());
+    placement.update();
   }
 
   /**

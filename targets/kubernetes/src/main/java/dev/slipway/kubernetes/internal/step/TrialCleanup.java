@@ -27,14 +27,19 @@ record TrialCleanup(Rollout rollout) {
 
   private static final String DELETE = "Delete";
 
+  /** The annotation of a claim whose provisioner is to create a volume. */
+  private static final String REQUESTED = "volume.kubernetes.io/storage-provisioner";
+
   /** Returns the permissions for the volumes of trials, unless their class deletes them. */
   static List<Permission> permissions(VolumeMove move) {
+    return deletesVolumes(move) ? List.of() : ofVolumes("get", "list", "watch", "patch");
+  }
+
+  private static boolean deletesVolumes(VolumeMove move) {
     return move.classes()
-            .ofNew(move.template())
-            .filter(one -> DELETE.equals(one.getReclaimPolicy()))
-            .isPresent()
-        ? List.of()
-        : ofVolumes("get", "list", "watch", "patch");
+        .ofNew(move.template())
+        .filter(one -> DELETE.equals(one.getReclaimPolicy()))
+        .isPresent();
   }
 
   private static List<Permission> ofVolumes(String... verbs) {
@@ -96,6 +101,11 @@ record TrialCleanup(Rollout rollout) {
   private Optional<PersistentVolume> volume(PersistentVolumeClaim claim) {
     String name = claim.getSpec().getVolumeName();
     if (name == null) {
+      if (claim.getMetadata().getAnnotations().containsKey(REQUESTED) && mayRetain()) {
+        warn(
+            Ownership.named(claim)
+                + " of a trial is deleted before it has a volume. If its provisioner still creates one and retains it, delete that PersistentVolume and its disk");
+      }
       return Optional.empty();
     }
     if (!ofVolumes("get", "list", "watch").stream().allMatch(one -> one.isGrantedTo(client()))) {
@@ -106,6 +116,11 @@ record TrialCleanup(Rollout rollout) {
       return Optional.empty();
     }
     return Optional.ofNullable(client().persistentVolumes().withName(name).get());
+  }
+
+  private boolean mayRetain() {
+    return !rollout.difference().volumeMoves().all().stream()
+        .allMatch(TrialCleanup::deletesVolumes);
   }
 
   /** Makes Kubernetes delete a volume with its claim, and returns false if the volume stays. */

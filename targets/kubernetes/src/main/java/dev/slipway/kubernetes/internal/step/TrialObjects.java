@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,10 +65,26 @@ record TrialObjects(
 
   /**
    * Returns a pod without a volume, which shows whether the node may stay on its Kubernetes node.
+   * It requests the resources that the node's next pod adds.
    */
   Pod probe() {
-    return pod(metadata(id + "-probe"), placement.onPresentNode(label()), container("true"))
+    ContainerBuilder container = container("true");
+    ResourceRequirements resources = container.buildResources();
+    placement
+        .addedRequests()
+        .forEach((resource, added) -> {
+          resources.getRequests().merge(resource, added, TrialObjects::max);
+          resources.getLimits().merge(resource, added, TrialObjects::max);
+        });
+    return pod(
+            metadata(id + "-probe"),
+            placement.besidePresentPod(label()),
+            container.withResources(resources))
         .build();
+  }
+
+  private static Quantity max(Quantity one, Quantity other) {
+    return one.compareTo(other) < 0 ? other : one;
   }
 
   /**
@@ -87,7 +104,7 @@ record TrialObjects(
     }
     return pod(
             metadata(id),
-            stays ? placement.onPresentNode(label()) : placement.onAnyNode(label()),
+            stays ? placement.onPresentNode() : placement.onAnyNode(label()),
             container)
         .editSpec()
         .addNewVolume()

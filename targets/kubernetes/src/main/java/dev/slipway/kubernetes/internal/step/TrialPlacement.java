@@ -8,6 +8,7 @@ import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
@@ -18,10 +19,15 @@ import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodAffinityTermBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -54,7 +60,34 @@ record TrialPlacement(
 
   /** Checks whether the planned rules ask no more of a Kubernetes node than the present ones. */
   boolean admitsPresentNode() {
-    return planned.admits(former()) && planned.spreadLabels().stream().allMatch(this::isUnchanged);
+    return planned.admits(former())
+        && addedRequests().isEmpty()
+        && planned.spreadLabels().stream().allMatch(this::isUnchanged);
+  }
+
+  /** Returns how much more of each resource the server of the next pod requests. */
+  Map<String, Quantity> addedRequests() {
+    Map<String, Quantity> before = requests(present.getSpec());
+    Map<String, Quantity> added = new TreeMap<>();
+    requests(planned.pod())
+        .forEach((resource, amount) -> {
+          BigDecimal more =
+              amount
+                  .getNumericalAmount()
+                  .subtract(before.getOrDefault(resource, new Quantity("0")).getNumericalAmount());
+          if (more.signum() > 0) {
+            added.put(resource, new Quantity(more.toPlainString()));
+          }
+        });
+    return added;
+  }
+
+  private static Map<String, Quantity> requests(PodSpec pod) {
+    return pod.getContainers().stream()
+        .findFirst()
+        .map(Container::getResources)
+        .map(ResourceRequirements::getRequests)
+        .orElse(Map.of());
   }
 
   /** Returns the labels whose values the next Kubernetes node must share with the present one. */
@@ -74,7 +107,7 @@ record TrialPlacement(
   }
 
   /** Returns a pod without containers that runs only on the present Kubernetes node. */
-  PodSpec onPresentNode(String trial) {
+  PodSpec onPresentNode() {
     NodeSelectorRequirement name =
         new NodeSelectorRequirement(
             "metadata.name", "In", List.of(present.getSpec().getNodeName()));
@@ -87,6 +120,21 @@ record TrialPlacement(
                         .map(term -> term.edit().addToMatchFields(name).build())
                         .toList()))
             .endNodeAffinity()
+            .build(),
+        List.of());
+  }
+
+  /**
+   * Returns a pod without containers that is scheduled only if the present Kubernetes node meets
+   * the changed rules. A node affinity would hide all other Kubernetes nodes from the spread.
+   */
+  PodSpec besidePresentPod(String trial) {
+    return pod(
+        affinity()
+            .editOrNewPodAffinity()
+            .addToRequiredDuringSchedulingIgnoredDuringExecution(
+                withPresentPod(PodTemplates.HOSTNAME))
+            .endPodAffinity()
             .build(),
         spread(trial, label -> !isUnchanged(label)));
   }
@@ -106,6 +154,7 @@ record TrialPlacement(
             spread(trial, label -> !kept.contains(label)))
         .edit()
         .withPriorityClassName(planned.pod().getPriorityClassName())
+        .withRuntimeClassName(planned.pod().getRuntimeClassName())
         .build();
   }
 

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import java.util.List;
@@ -126,7 +127,7 @@ class TrialPlacementTest {
 
   @Test
   void needsPlannedRulesOnPresentNodeToo() {
-    PodSpec pod = trial(pod(pool("old")), pod(pool("new"), "kafka")).onPresentNode("trial");
+    PodSpec pod = trial(pod(pool("old")), pod(pool("new"), "kafka")).onPresentNode();
 
     assertThat(new PodPlacement(pod).terms())
         .singleElement()
@@ -153,5 +154,57 @@ class TrialPlacementTest {
     assertThat(planned.or(List.of(both))).isEqualTo(both.pod());
     assertThat(planned.or(List.of(anywhere)).getAffinity().getNodeAffinity())
         .hasFieldOrPropertyWithValue("requiredDuringSchedulingIgnoredDuringExecution", null);
+  }
+
+  @Test
+  void judgesPodWithBothPlacementsByTheFormerOne() {
+    SpreadSpec zones = new SpreadSpec(ZONE, 1);
+    PodSpec fewerZones = pod(pool("new").spread(zones).nodeAffinity(NodeRequirement.in(ZONE, "a")));
+    PodSpec sameZones = pod(pool("new").spread(zones));
+    PodPlacement spread = new PodPlacement(pod(pool("old").spread(zones)));
+    PodPlacement unspread = new PodPlacement(pod(pool("old")));
+
+    assertThat(trial(new PodPlacement(sameZones).or(List.of(spread)), sameZones).keptLabels())
+        .containsExactly(ZONE);
+    assertThat(trial(new PodPlacement(fewerZones).or(List.of(spread)), fewerZones).keptLabels())
+        .isEmpty();
+    assertThat(trial(new PodPlacement(sameZones).or(List.of(unspread)), sameZones).keptLabels())
+        .isEmpty();
+  }
+
+  @Test
+  void testsNewSpreadWithoutHidingOtherNodes() {
+    PodSpec pod =
+        trial(
+                pod(PlacementSpec.builder()),
+                pod(PlacementSpec.builder().spread(new SpreadSpec(ZONE, 1))))
+            .besidePresentPod("trial");
+
+    assertThat(pod.getAffinity().getNodeAffinity()).isNull();
+    assertThat(
+            pod.getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
+        .extracting(PodAffinityTerm::getTopologyKey)
+        .containsExactly(PodTemplates.HOSTNAME);
+    assertThat(pod.getTopologySpreadConstraints()).hasSize(1);
+  }
+
+  @Test
+  void asksForAddedResources() {
+    TrialPlacement larger = trial(requesting("2Gi", "1"), requesting("3Gi", "500m"));
+
+    assertThat(larger.addedRequests()).containsExactly(Map.entry("memory", new Quantity("1Gi")));
+    assertThat(larger.admitsPresentNode()).isFalse();
+    assertThat(trial(requesting("2Gi", "1"), requesting("2048Mi", "1")).admitsPresentNode())
+        .isTrue();
+  }
+
+  private static PodSpec requesting(String memory, String cpu) {
+    return new PodSpecBuilder()
+        .addNewContainer()
+        .withNewResources()
+        .withRequests(Map.of("memory", new Quantity(memory), "cpu", new Quantity(cpu)))
+        .endResources()
+        .endContainer()
+        .build();
   }
 }
