@@ -151,7 +151,8 @@ record ManagedStatusReader(TargetContext target) {
                         terminating.stream()
                             .filter(claim -> claim.podName().equals(node.name()))
                             .map(claim ->
-                                claim.reason() + HeldUpgrade.line(target, Optional.of(state))))
+                                claim.reason(state.read(StateField.GIVEN_UP_CLAIM))
+                                    + HeldUpgrade.line(target, Optional.of(state))))
                     .collect(Collectors.joining("; "));
         nodes.add(new Node(node.name(), workload.role(), reason.isEmpty(), reason));
       }

@@ -149,7 +149,14 @@ final class ChangesText {
   }
 
   private Stream<String> restarts() {
-    long listed = accepted(Step.Kind.RESTART::equals).count();
+    Set<ChangeSubject> restarting =
+        accepted(Step.Kind.RESTART::equals).map(ChangeLine::subject).collect(Collectors.toSet());
+    long listed =
+        accepted(Step.Kind.RESTART::equals).count()
+            + accepted(Step.Kind.MOVE_VOLUMES::equals)
+                .filter(
+                    line -> line.action() == Action.RESTART && !restarting.contains(line.subject()))
+                .count();
     long later = summary.restarts() - listed;
     return Stream.concat(
         changes.steps().stream().flatMap(this::restarts),
@@ -165,6 +172,17 @@ final class ChangesText {
     if (mayRestartByOperator(step)) {
       return Stream.of(
           "The Strimzi operator restarts pods, one at a time, if the change requires it.");
+    }
+    long moving =
+        step.changes().stream().filter(change -> change.action() == Action.RESTART).count();
+    if (step.kind() == Step.Kind.MOVE_VOLUMES && moving > 0) {
+      return Stream.of(
+          "Restart "
+              + Quantities.count(moving, "pod")
+              + (moving > 1 ? ", one at a time," : "")
+              + " to "
+              + step.title()
+              + ".");
     }
     return step.kind() == Step.Kind.RESTART
             && ChangeLine.of(step).stream().noneMatch(ChangesText::isRefused)

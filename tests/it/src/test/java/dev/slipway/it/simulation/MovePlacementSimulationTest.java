@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -180,6 +181,16 @@ class MovePlacementSimulationTest {
     deploy(before);
     caller.before(CLAIMS.get(1), () -> caller.before("statefulsets/shop-broker", caller::kill));
     moveUntil("pods/shop-broker-2");
+    assertThat(target.status(Layout.CLUSTER, simulation.namespace).nodes().get(1).reason())
+        .contains("a move to other volumes has deleted its claim", "deploy again")
+        .doesNotContain("kubectl");
+    try (KubernetesDeployment attached = target.attach(Layout.CLUSTER, simulation.namespace)) {
+      assertThat(attached.diagnose().toString()).contains("a move to other volumes has deleted");
+    }
+    assertThat(target.diff(after).toString())
+        .contains("Restart 2 pods, one at a time, to replace the volumes of brokers")
+        .contains("an interrupted move has left the placements of both volumes")
+        .doesNotContain("matchExpressions", "more than once");
 
     deploy(after);
 
@@ -233,8 +244,7 @@ class MovePlacementSimulationTest {
 
     assertThatThrownBy(
             () -> new Caller(simulation, SHORT).target.deleteEmptiedVolumes().deploy(misspelled))
-        .hasMessageContainingAll(
-            "shop-broker-0 keeps its volume", "with the planned placement", "no node fits");
+        .hasMessageContainingAll("shop-broker-0 keeps its volume", "zone=zone2", "no node fits");
 
     deploy(before);
     assertThat(kubernetes.restarted).isEmpty();

@@ -106,6 +106,7 @@ class VolumeMoveSimulationTest {
     assertThat(changes.steps())
         .extracting(Step::title)
         .contains("replace the volumes of brokers, copying about 30 MiB");
+    assertThat(changes.toString()).contains("copying about 30 MiB");
 
     Announcements announced = Announcements.of(changes, simulation, List.of());
     Caller caller = new Caller(simulation);

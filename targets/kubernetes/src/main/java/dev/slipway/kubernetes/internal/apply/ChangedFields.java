@@ -30,9 +30,11 @@ import dev.slipway.kubernetes.internal.state.origin.StateVersion;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.StringReader;
@@ -67,6 +69,7 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
           Labels.DYNAMIC_SETTINGS,
           LiveSettings.ANNOTATION,
           Labels.COPIES,
+          PodPlacement.BOTH,
           ClusterMetadata.KEYS,
           PatchRecord.ANNOTATION,
           StateVersion.ANNOTATION);
@@ -83,7 +86,13 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
 
   ObjectChange of(HasMetadata wanted, HasMetadata there) {
     List<Cause> causes =
-        fields(wanted, there).stream().flatMap(field -> causes(wanted, field)).distinct().toList();
+        Stream.<Cause>concat(
+                hasBothPlacements(there)
+                    ? Stream.of(ChangeReason.LEFT_PLACEMENTS_IN_TEMPLATE.of())
+                    : Stream.empty(),
+                fields(wanted, there).stream().flatMap(field -> causes(wanted, field)))
+            .distinct()
+            .toList();
     if (causes.isEmpty()) {
       boolean hasPods = wanted instanceof StatefulSet || wanted instanceof Deployment;
       return ObjectChange.of(wanted, hasPods ? Reason.OTHER_CONFIGURATION : Reason.OTHER_RENDERING);
@@ -121,6 +130,20 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
         .toList();
   }
 
+  private static boolean hasBothPlacements(HasMetadata object) {
+    return object instanceof StatefulSet set
+        && Optional.ofNullable(set.getSpec())
+            .map(StatefulSetSpec::getTemplate)
+            .map(PodTemplateSpec::getMetadata)
+            .filter(pods -> pods.getAnnotations().containsKey(PodPlacement.BOTH))
+            .isPresent();
+  }
+
+  private static boolean isOfPlacement(FieldPath path) {
+    return PodPlacement.FIELDS.stream()
+        .anyMatch(field -> path.startsWith("spec", "template", "spec", field));
+  }
+
   /** Returns the fields that differ, with their secrets. */
   private List<ValueChange> fields(HasMetadata wanted, HasMetadata there) {
     JsonNode existing = JsonTrees.of(there, serialization);
@@ -145,6 +168,7 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
             .map(object -> JsonLeaves.byPath(JsonTrees.of(object, serialization)));
     return JsonLeaves.changes(before, after).stream()
         .filter(field -> !isDerived(field.path()) && !isSameQuantity(field))
+        .filter(field -> !(hasBothPlacements(there) && isOfPlacement(field.path())))
         .filter(field ->
             result.isEmpty()
                 || !field.before().equals(Optional.ofNullable(result.get().get(field.path()))))

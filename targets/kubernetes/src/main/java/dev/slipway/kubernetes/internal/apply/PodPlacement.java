@@ -25,6 +25,13 @@ import java.util.stream.Stream;
  */
 public record PodPlacement(PodSpec pod) {
 
+  /** The annotation of a pod template that also admits the placement before a move. */
+  public static final String BOTH = "slipway.dev/admits-former-placement";
+
+  /** The fields of a pod that have these rules. */
+  static final List<String> FIELDS =
+      List.of("nodeSelector", "affinity", "tolerations", "topologySpreadConstraints");
+
   /** The prefix of the taints for which Kubernetes itself adds tolerations. */
   private static final String OWN_TAINTS = "node.kubernetes.io/";
 

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,6 +51,7 @@ public final class ClusterDiagnoser {
     try (PodWatch watch = PodWatch.open(client, plan.name(), namespaces)) {
       NodeDiagnosis nodes = new NodeDiagnosis(client, plan, access, watch);
       List<PersistentVolumeClaim> claims = claims(client, plan.name(), namespaces);
+      List<TerminatingClaim> terminating = TerminatingClaim.of(claims, watch.pods().values());
       return new Diagnosis(
           plan.name(),
           TerminatingClaim.addTo(
@@ -57,7 +59,11 @@ public final class ClusterDiagnoser {
                   .filter(node -> !watch.isReady(node))
                   .map(nodes::of)
                   .toList(),
-              TerminatingClaim.of(claims, watch.pods().values())),
+              terminating,
+              terminating.isEmpty()
+                  ? Set.of()
+                  : StateValues.of(ClusterRef.of(plan.spec()).state(client))
+                      .read(StateField.GIVEN_UP_CLAIM)),
           Stream.concat(
                   lostVolumes(client, plan, claims).stream(),
                   Stream.concat(nodes.lostQuorum().stream(), nodes.emptyBrokers().loss().stream()))

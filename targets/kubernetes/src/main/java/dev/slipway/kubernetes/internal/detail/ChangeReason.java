@@ -30,6 +30,7 @@ public enum ChangeReason {
   MOVING_NODE("it starts with a new volume"),
   SELECTED_NODE("for a moment, its claim template names the Kubernetes node of each new volume"),
   BOTH_PLACEMENTS("until the last node has moved, its pods may also have the former placement"),
+  LEFT_PLACEMENTS_IN_TEMPLATE("an interrupted move has left the placements of both volumes in it"),
   LEFT_PLACEMENTS("it was created during a move, and may have the former placement"),
   TRIAL_VOLUME(
       "before each node moves, a pod with the planned placement tries a new volume; both are deleted again"),

@@ -129,7 +129,7 @@ public final class VolumeMoveCheck {
       findings.add(
           "These topics would have fewer replicas in sync than their min.insync.replicas: "
               + ShortList.of(List.copyOf(interrupted), MAX_NAMES)
-              + ".\n      fix: first give them more replicas than that minimum, or lower it");
+              + ".\n      fix: give them more replicas than that minimum, or lower it. Deploy that change before you change the storage");
     }
     Findings.requireNone(
         FailureCode.UNSUPPORTED_CHANGE,

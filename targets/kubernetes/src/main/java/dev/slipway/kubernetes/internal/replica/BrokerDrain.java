@@ -159,7 +159,7 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
                           + next.brokers().size()
                           + ")\n")
                   .collect(Collectors.joining())
-              + "  fix: keep as many brokers as these topics have replicas, or reduce the replication factor of these topics first");
+              + "  fix: keep as many brokers as these topics have replicas, or reduce the replication factor of these topics in a separate change, before you remove brokers. Their min.insync.replicas must stay below it");
     }
   }
 

@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  */
 record MovePlacement(Rollout rollout, VolumeMove move) {
 
-  /** The annotation of a pod template that admits both placements. */
-  private static final String BOTH = "slipway.dev/admits-former-placement";
-
   /** Returns the placements of the nodes that move, unless the planned one admits them. */
   static List<PodPlacement> former(VolumeMove move, Difference difference) {
     if (move.claims().isEmpty()) {
@@ -54,7 +51,7 @@ record MovePlacement(Rollout rollout, VolumeMove move) {
         .map(NodePlan::name)
         .filter(name ->
             Stream.ofNullable(pods.get(name))
-                .anyMatch(pod -> pod.getMetadata().getAnnotations().containsKey(BOTH)))
+                .anyMatch(pod -> pod.getMetadata().getAnnotations().containsKey(PodPlacement.BOTH)))
         .toList();
   }
 
@@ -108,7 +105,7 @@ record MovePlacement(Rollout rollout, VolumeMove move) {
         planned
             .edit()
             .editMetadata()
-            .addToAnnotations(BOTH, "true")
+            .addToAnnotations(PodPlacement.BOTH, "true")
             .endMetadata()
             .withSpec(new PodPlacement(planned.getSpec()).or(former()))
             .build());

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -31,9 +30,12 @@ final class MovesInsteadOfRestarts {
                 && !repairsOthers(move, difference)
                 && !OutdatedPods.losesMetadata(
                     difference.rendered(), difference.pods(), difference.observed()))
-        .flatMap(move -> move.claims().keySet().stream())
-        .map(NodePlan::name)
-        .filter(node -> difference.restarts().containsKey(node) && difference.isReady(node))
+        .flatMap(move -> move.claims().entrySet().stream())
+        // Any restart of a node whose claim is deleted completes its move.
+        .filter(node ->
+            node.getValue().isMarkedForDeletion() || difference.isReady(node.getKey().name()))
+        .map(node -> node.getKey().name())
+        .filter(difference.restarts()::containsKey)
         .collect(Collectors.toSet());
   }
 

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -72,12 +73,16 @@ final class VolumeTrial {
 
   /** Returns the decision of the scheduler about a pod, and deletes the pod. */
   private boolean isScheduled(Pod probe) {
-    Pod last = await(probe, now -> now.getSpec().getNodeName() != null || isUnschedulable(now));
+    Pod last = await(probe, VolumeTrial::isDecided);
     rollout.context().writer().delete(probe);
-    if (last.getSpec().getNodeName() == null && !isUnschedulable(last)) {
+    if (!isDecided(last)) {
       throw failure("the scheduler hasn't handled the pod of the trial");
     }
     return last.getSpec().getNodeName() != null;
+  }
+
+  private static boolean isDecided(Pod pod) {
+    return pod.getSpec().getNodeName() != null || isUnschedulable(pod);
   }
 
   private static boolean isUnschedulable(Pod pod) {
@@ -108,6 +113,9 @@ final class VolumeTrial {
       }
     } catch (KubernetesClientException e) {
       throw TransientErrors.isTransient(e) ? e : failure(ApiServerError.reason(e));
+    }
+    if (!stays) {
+      reportIfUnschedulable(Objects.requireNonNull(pod));
     }
     Pod last =
         await(
@@ -214,6 +222,7 @@ final class VolumeTrial {
                 stays
                     ? "on Kubernetes node " + present
                     : "with the planned placement"
+                        + selector()
                         + (kept.isEmpty() ? "" : " and the " + kept + " of " + present),
                 VolumeMove.storage(move.template()),
                 reason),
@@ -222,6 +231,27 @@ final class VolumeTrial {
             : "remove this cause, or name the permitted values of "
                 + kept
                 + " in the node affinity");
+  }
+
+  private String selector() {
+    return new TreeMap<>(move.placement().pod().getNodeSelector())
+        .entrySet().stream()
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .reduce((one, other) -> one + ", " + other)
+            .map(labels -> " (node selector " + labels + ")")
+            .orElse("");
+  }
+
+  /** Reports why the scheduler finds no Kubernetes node. An autoscaler may still add one. */
+  private void reportIfUnschedulable(Pod trial) {
+    Optional.of(await(trial, VolumeTrial::isDecided))
+        .filter(VolumeTrial::isUnschedulable)
+        .flatMap(PodHealth::of)
+        .ifPresent(health ->
+            rollout
+                .context()
+                .tracker()
+                .report("volumes", "the trial pod" + selector() + " waits: " + health.reason()));
   }
 
   private NotReadyException stopped(String reason, String fix) {

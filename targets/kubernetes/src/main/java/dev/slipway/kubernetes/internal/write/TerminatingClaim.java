@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,8 +93,13 @@ public record TerminatingClaim(PersistentVolumeClaim claim, Pod pod) {
     }
   }
 
-  /** Returns the failures of nodes together with these claims, as one failure for each pod. */
-  public static List<NodeFailure> addTo(List<NodeFailure> failures, List<TerminatingClaim> claims) {
+  /**
+   * Returns the failures of nodes together with these claims, as one failure for each pod.
+   *
+   * @param givenUp the uids of the claims that a move to other volumes has deleted
+   */
+  public static List<NodeFailure> addTo(
+      List<NodeFailure> failures, List<TerminatingClaim> claims, Set<String> givenUp) {
     Map<String, NodeFailure> all = new LinkedHashMap<>();
     failures.forEach(failure -> all.put(failure.node(), failure));
     for (TerminatingClaim claim : claims) {
@@ -101,7 +107,7 @@ public record TerminatingClaim(PersistentVolumeClaim claim, Pod pod) {
       String log = "kubectl logs -n " + claim.pod.getMetadata().getNamespace() + " " + pod;
       all.merge(
           pod,
-          new NodeFailure(pod, claim.reason(), log, List.of()),
+          new NodeFailure(pod, claim.reason(givenUp), log, List.of()),
           (first, added) ->
               new NodeFailure(
                   pod, first.reason() + "; " + added.reason(), first.log(), first.lastLines()));
@@ -113,8 +119,21 @@ public record TerminatingClaim(PersistentVolumeClaim claim, Pod pod) {
     return pod.getMetadata().getName();
   }
 
+  /**
+   * Returns the state of the pod, which is no problem if its node is moving.
+   *
+   * @param givenUp the uids of the claims that a move to other volumes has deleted
+   */
+  public String reason(Set<String> givenUp) {
+    return givenUp.contains(String.valueOf(claim.getMetadata().getUid()))
+        ? "a move to other volumes has deleted its claim "
+            + claim.getMetadata().getName()
+            + ", and the other nodes have its data\n    fix: if that call was interrupted, deploy again to continue"
+        : reason();
+  }
+
   /** Returns the problem of the pod, with the commands that save its volume or give it up. */
-  public String reason() {
+  String reason() {
     return """
     its claim %s is being deleted, so the pod loses its volume and its data when it ends
         fix: stop the tool that deletes claims. Protect the volume now, and those of all other such claims:

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,10 +124,10 @@ class TerminatingClaimTest {
     NodeFailure own = new NodeFailure("a-0", "it has crashed", "log", List.of("line"));
     String reason = found().get(0).reason();
 
-    assertThat(TerminatingClaim.addTo(List.of(other), found()))
+    assertThat(TerminatingClaim.addTo(List.of(other), found(), Set.of()))
         .containsExactly(
             other, new NodeFailure("a-0", reason, "kubectl logs -n shop a-0", List.of()));
-    assertThat(TerminatingClaim.addTo(List.of(own), found()))
+    assertThat(TerminatingClaim.addTo(List.of(own), found(), Set.of()))
         .containsExactly(
             new NodeFailure("a-0", "it has crashed; " + reason, "log", List.of("line")));
   }
