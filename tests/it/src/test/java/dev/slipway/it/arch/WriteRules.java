@@ -47,6 +47,8 @@ final class WriteRules {
           KUBERNETES + "observe.ServiceAccountTokens",
           // A Service that the API server has to refuse, with the range of its NodePorts.
           KUBERNETES + "observe.NodePortRange",
+          // The command du in the pod of a node, which only reads.
+          KUBERNETES + "access.DiskUsage",
           // The namespaces of test runs, which belong to no cluster.
           KUBERNETES + "testrun.TestNamespaces",
           // The MeshConfig. Plug-ins get a client, so their method is admitted as one request.
