@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -64,7 +65,8 @@ public record StatusReader(TargetContext target, ClusterPlan plan) {
         plan.name(),
         TerminatingClaim.addTo(
             diagnosis().ofAll(plan, pods),
-            TerminatingClaim.of(client.claims(client.names().selector()), pods.values())),
+            TerminatingClaim.of(client.claims(client.names().selector()), pods.values()),
+            Set.of()),
         List.of());
   }
 
