@@ -81,15 +81,21 @@ class DisturbedChangesClusterTest {
         .all()
         .get();
 
+    Until.met(() -> !real.target().diff(SPEC).summary().kept().isEmpty());
+    assertThat(real.target().diff(SPEC).summary().has(Risk.Kind.DELETES_DATA)).isFalse();
     Until.met(() -> {
-      Changes changes = real.target().diff(SPEC);
+      Changes changes = undoing().diff(SPEC);
       return changes.summary().has(Risk.Kind.DELETES_DATA)
           && changes.explain().contains("payments retention.ms -1 → 3600000")
           && changes.explain().contains("Topic clicks: replicas 2 → 3");
     });
-    assertThatThrownBy(() -> real.target().deployApproved(SPEC, undisturbed))
+    assertThatThrownBy(() -> undoing().deployApproved(SPEC, undisturbed))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.NOT_APPROVED));
+  }
+
+  private KubernetesTarget undoing() {
+    return real.target().undoManualChanges("topic/" + PAYMENTS.name());
   }
 
   private ClusterSpec createsTopicWhileBrokerLags(
@@ -99,12 +105,11 @@ class DisturbedChangesClusterTest {
     try (SlowFollowers followers = new SlowFollowers(kafka)) {
       real.client().pods().inNamespace(NAME).withName(NAME + "-broker-2").delete();
       SlowFollowers.awaitLagging(real.client(), NAME, NAME + "-broker-2");
-      Changes changes = real.target().diff(more);
+      Changes changes = undoing().diff(more);
       assertThat(changes.explain()).contains("Topic refunds", "payments retention.ms -1 → 3600000");
       assertThat(changes.summary().notCompared()).isNotEmpty();
 
-      FutureTask<Void> deployment =
-          new FutureTask<>(() -> real.target().deploy(more).close(), null);
+      FutureTask<Void> deployment = new FutureTask<>(() -> undoing().deploy(more).close(), null);
       new Thread(deployment).start();
       Until.met(() -> admin.listTopics().names().get().contains("refunds"));
       assertThat(deployment).isNotDone();
