@@ -150,16 +150,21 @@ class NewVolumeClusterTest {
             .replicaDirectoryId();
     Set<RaftVoterEndpoint> endpoints =
         Set.copyOf(Objects.requireNonNull(former.nodes().get(id)).endpoints());
-    // The request fails until its broker knows the new leader.
+    // A broker forwards this request to the former leader until it has forwarded a description.
     assertThat(
             Deadline.adaptive(Until.LIMIT)
                 .until(
                     Duration.ofMillis(200),
                     () ->
                         admin
-                            .addRaftVoter(id, directory, endpoints)
-                            .all()
+                            .describeMetadataQuorum()
+                            .quorumInfo()
                             .toCompletionStage()
+                            .thenCompose(quorum ->
+                                admin
+                                    .addRaftVoter(id, directory, endpoints)
+                                    .all()
+                                    .toCompletionStage())
                             .handle((added, failure) -> failure == null)
                             .toCompletableFuture()
                             .join()))
