@@ -1,6 +1,6 @@
 package dev.slipway.core.configuration;
 
-import java.time.DateTimeException;
+import dev.slipway.core.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +27,7 @@ record ValueType<T>(String expected, Function<String, Optional<T>> reader) {
   }
 
   static ValueType<Duration> duration() {
-    return new ValueType<>("a duration such as PT10S, or PT0S for none", ValueType::duration);
+    return new ValueType<>("a duration such as 10s, or 0s for none", ValueType::duration);
   }
 
   /**
@@ -53,9 +53,9 @@ record ValueType<T>(String expected, Function<String, Optional<T>> reader) {
   private static Optional<Duration> duration(String text) {
     try {
       // Timers take milliseconds, so a duration must fit into them.
-      return Optional.of(Duration.ofMillis(Duration.parse(text).toMillis()))
+      return Durations.parse(text).map(duration -> Duration.ofMillis(duration.toMillis()))
           .filter(duration -> !duration.isNegative());
-    } catch (DateTimeException | ArithmeticException none) {
+    } catch (ArithmeticException tooLong) {
       return Optional.empty();
     }
   }

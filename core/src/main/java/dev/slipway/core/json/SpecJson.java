@@ -50,7 +50,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes specifications as JSON, and reads them from JSON or YAML.
+ * Writes and reads specifications as JSON or YAML.
  *
  * <p>A document is {@code {"apiVersion": "slipway.dev/v1", "spec": {…}}}. Missing properties have
  * their defaults. Unknown properties are refused, so that a misspelt name is always noticed. {@code
@@ -119,6 +119,49 @@ public final class SpecJson {
    * @throws MalformedSpecException if the type of the mesh or of an exposure isn't registered
    */
   public String write(ClusterSpec spec) {
+    return write(spec, writer);
+  }
+
+  /**
+   * Writes a specification as YAML for people, with a line break at its end. {@link #read(String)}
+   * returns an equal specification for it. It contains secrets in plain text.
+   *
+   * <p>Defaults that no later version of Slipway changes are left out, such as ports and options
+   * that are off. Versions stay. Durations have their short form, such as {@code 15d}.
+   *
+   * @throws MalformedSpecException if the type of the mesh or of an exposure isn't registered
+   */
+  public String writeYaml(ClusterSpec spec) {
+    return YamlText.of(shortForm(spec));
+  }
+
+  /**
+   * Writes a specification like {@link #writeYaml}, with {@code (hidden)} in place of each secret
+   * setting, environment variable and password. Every target refuses such a value.
+   *
+   * @throws MalformedSpecException if the type of the mesh or of an exposure isn't registered
+   */
+  public String writeYamlWithHiddenSecrets(ClusterSpec spec) {
+    JsonNode document = shortForm(spec);
+    HiddenSecrets.hide(document.path("spec"));
+    return YamlText.of(document);
+  }
+
+  private JsonNode shortForm(ClusterSpec spec) {
+    JsonNode document = parse(write(spec, writer.withAttribute(DurationTexts.SHORT, true)));
+    ShortForm.apply(
+        document,
+        shorter -> {
+          try {
+            return convert(shorter, mapper).equals(spec);
+          } catch (MalformedSpecException required) {
+            return false;
+          }
+        });
+    return document;
+  }
+
+  private String write(ClusterSpec spec, ObjectWriter format) {
     spec.mesh().ifPresent(mesh -> requireKind("$.spec.mesh", MeshSpec.class, mesh.kind(), mesh));
     List<ListenerSpec> listeners = spec.listeners();
     for (int i = 0; i < listeners.size(); i++) {
@@ -136,7 +179,7 @@ public final class SpecJson {
         "$.spec.monitoring.prometheus.exposure",
         spec.monitoring().flatMap(MonitoringSpec::prometheus).flatMap(PrometheusSpec::exposure));
     try {
-      return writer.writeValueAsString(new Document(API_VERSION, spec));
+      return format.writeValueAsString(new Document(API_VERSION, spec));
     } catch (JsonMappingException e) {
       throw new JsonErrorTranslator(kinds, mapper.createObjectNode()).of(e, "$");
     } catch (JsonProcessingException e) {
@@ -356,7 +399,7 @@ public final class SpecJson {
   private static JsonMapper mapper(SpecTypeRegistry kinds) {
     JsonMapper.Builder builder =
         JsonMapper.builder()
-            .addModules(new Jdk8Module(), new IsoDurations(), new Quantities())
+            .addModules(new Jdk8Module(), new DurationTexts(), new Quantities())
             .annotationIntrospector(
                 AnnotationIntrospector.pair(kinds.names(), new ModelIntrospector()))
             .defaultPropertyInclusion(include(JsonInclude.Include.NON_ABSENT))

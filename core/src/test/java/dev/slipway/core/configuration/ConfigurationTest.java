@@ -142,10 +142,10 @@ class ConfigurationTest {
   @ParameterizedTest
   @ValueSource(strings = {"soon", "PT-1S", "P9999999999999D"})
   void refusesInvalidDuration(String wrong) {
-    assertThat(withRunParameter("slipway.linger", "PT0S").value(LINGER)).isEqualTo(Duration.ZERO);
+    assertThat(withRunParameter("slipway.linger", "0s").value(LINGER)).isEqualTo(Duration.ZERO);
     assertThatThrownBy(() -> withRunParameter("slipway.linger", wrong).value(LINGER))
         .hasMessage(
-            "slipway.linger: " + wrong + " (expected: a duration such as PT10S, or PT0S for none)");
+            "slipway.linger: " + wrong + " (expected: a duration such as 10s, or 0s for none)");
   }
 
   @Test

@@ -144,14 +144,16 @@ class PipelineFilesTest {
       delimiter = '|',
       textBlock =
           """
-          6M    | PT6M for minutes, or P186D for months of 31 days
-          6m    | such as PT6M)
-          P1M   | P31D for months of 31 days; PT1M is minutes
-          P2W   | P14D
-          2w    | P14D
-          1y    | P365D
-          500ms | PT0.5S
-          2h45m | ; PT1H30M is 90 minutes
+          6M      | 6m for minutes, or 186d for months of 31 days
+          P1M     | 1m for minutes, or 31d for months of 31 days
+          P2W     | such as 14d)
+          2w      | such as 14d)
+          1y      | 365d
+          60      | 60s for seconds, or 60ms for milliseconds
+          7 days  | such as 7d)
+          10min   | such as 10m)
+          1.5h    | 1h30m
+          500ms   | at least one second
           """)
   void advisesDurationOfSameLength(String written, String advice) {
     assertThatThrownBy(

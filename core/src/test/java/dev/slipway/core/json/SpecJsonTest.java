@@ -146,7 +146,7 @@ class SpecJsonTest {
           'kafka': {'brokers': 3, 'placement': {'antiAffinity': 'some'}} | $.spec.kafka.placement.antiAffinity | "some" | one of NONE, PREFERRED, REQUIRED
           'kafka': {'brokers': 3, 'placement': {'antiAffinity': 0}}      | $.spec.kafka.placement.antiAffinity | 0      | one of NONE, PREFERRED, REQUIRED
           'kafka': {'brokers': 3}, 'namespaces': {'zookeeper': 'a', 'kafka': 'b', 'existing': 'false'} | $.spec.namespaces.existing | "false" | true or false, without quotes
-          'kafka': {'brokers': 3}, 'monitoring': {'prometheus': {'retention': '30d'}} | $.spec.monitoring.prometheus.retention | duration: '30d' | an ISO 8601 duration, such as P30D
+          'kafka': {'brokers': 3}, 'monitoring': {'prometheus': {'retention': 30}} | $.spec.monitoring.prometheus.retention | duration: '30' | a number with the unit d, h, m, s or ms, such as 30s for seconds, or 30ms for milliseconds
           'kafka': {'brokers': 3}, 'namespaces': {'zookeeper': 'a', 'kafka': 'b', 'existing': 'yes'} | $.spec.namespaces.existing | "yes" | true or false
           'kafka': {'brokers': 3}, 'clients': [{'name': 'a', 'namespace': 'b'}, {'name': 'c'}] | $.spec.clients[1].namespace | missing | a string
           'kafka': {'brokers': 3}, 'clients': [{'name': '', 'namespace': 'b'}] | $.spec.clients[0] | service account name: '' | not blank

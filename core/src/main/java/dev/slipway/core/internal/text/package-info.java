@@ -4,6 +4,7 @@
     consumers = {
       "dev.slipway.backup.*",
       "dev.slipway.bitnami.*",
+      "dev.slipway.cli.*",
       "dev.slipway.connect.*",
       "dev.slipway.embedded.*",
       "dev.slipway.exposure.*",

@@ -18,7 +18,7 @@ final class PropertyReference {
 
       <!-- Generated from the JSON Schema by YamlManualTest. To change a text, change the javadoc of its option. -->
 
-      A [document](specification.md#yaml) has `apiVersion: slipway.dev/v1`, and a [ClusterSpec](#clusterspec) as its `spec`. Sizes are written like `20Gi`, CPU like `500m`, and durations like `PT10M`.
+      A [document](specification.md#yaml) has `apiVersion: slipway.dev/v1`, and a [ClusterSpec](#clusterspec) as its `spec`. Sizes are written like `20Gi`, CPU like `500m`, and durations like `60s`, `1h30m` or `7d`.
       """;
 
   private final JsonNode definitions;

@@ -41,7 +41,7 @@ class SpecSchemaTest {
   /** The errors of the reader that concern one value alone, which the schema must find too. */
   private static final Pattern OF_ONE_VALUE =
       Pattern.compile(
-          "unknown property|: missing |expected: (a string|a list|an object|a whole number|true or false|>= \\d|1-65535|a value\\)|one of [A-Z]|a number with|cores|an ISO)");
+          "unknown property|: missing |expected: (a string|a list|an object|a whole number|true or false|>= \\d|1-65535|a value\\)|one of [A-Z]|a number with|cores)");
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final JsonNode SAMPLES =

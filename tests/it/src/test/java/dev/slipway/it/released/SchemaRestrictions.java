@@ -64,6 +64,8 @@ final class SchemaRestrictions {
       case "minimum", "exclusiveMinimum" ->
           requireWider(path, before, now, now.asDouble() <= before.asDouble());
       case "maximum" -> requireWider(path, before, now, now.asDouble() >= before.asDouble());
+      case "pattern" ->
+          requireWider(path, before, now, (now.asText() + "|").startsWith(before.asText() + "|"));
       default -> require(path, before.equals(now));
     }
   }
