@@ -4,6 +4,7 @@ import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.json.SpecDocument;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.kubernetes.KubernetesResources;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The specification in a file or in the standard input.
@@ -43,8 +45,11 @@ record SpecFile(String name, SpecDocument document) {
               : call.json().readDocument(existing(argument)));
     } catch (MalformedSpecException e) {
       throw new InvalidException(
-          e.mistakes().stream()
-              .map(mistake -> name + ": " + mistake.getMessage())
+          Stream.concat(
+                  e.mistakes().stream().map(MalformedSpecException::getMessage),
+                  e.problems(KubernetesResources::problems).stream()
+                      .map(problem -> Messages.withFlags(problem.toString())))
+              .map(finding -> name + ": " + finding)
               .collect(Collectors.joining("\n")));
     }
   }

@@ -53,7 +53,8 @@ record ValueType<T>(String expected, Function<String, Optional<T>> reader) {
   private static Optional<Duration> duration(String text) {
     try {
       // Timers take milliseconds, so a duration must fit into them.
-      return Durations.parse(text).map(duration -> Duration.ofMillis(duration.toMillis()))
+      return Durations.parse(text)
+          .map(duration -> Duration.ofMillis(duration.toMillis()))
           .filter(duration -> !duration.isNegative());
     } catch (ArithmeticException tooLong) {
       return Optional.empty();

@@ -1,7 +1,9 @@
 package dev.slipway.core.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,8 +47,15 @@ final class Envelope {
     refuseStrimzi(root);
     JsonNode version = root.path(VERSION);
     if (!version.isTextual() || !version.textValue().equals(SpecJson.API_VERSION)) {
+      // A later version of the format has properties that aren't mistakes.
+      boolean isReadable =
+          root.path(SPEC).has("kafka") && !version.asText().matches("slipway\\.dev/v[2-9].*");
       throw new MalformedSpecException(
-          "$." + VERSION, JsonPath.text(version), '"' + SpecJson.API_VERSION + '"');
+              "$." + VERSION, JsonPath.text(version), '"' + SpecJson.API_VERSION + '"')
+          .with(
+              isReadable
+                  ? new Remedy.Replacement(TextNode.valueOf(SpecJson.API_VERSION), true)
+                  : new Remedy.Removal());
     }
     for (Iterator<String> names = root.fieldNames(); names.hasNext(); ) {
       String name = names.next();
@@ -56,7 +65,7 @@ final class Envelope {
           && !name.startsWith(EXTENSION)) {
         throw new MalformedSpecException(
                 JsonPath.root().field(name).toString(), "unknown property", VERSION + ", " + SPEC)
-            .with(new MalformedSpecException.Remedy.Renaming(Optional.empty()));
+            .with(new Remedy.Renaming(Optional.empty(), List.of(SPEC)));
       }
     }
     JsonPath spec = JsonPath.root().field(SPEC);

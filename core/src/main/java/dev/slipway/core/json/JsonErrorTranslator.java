@@ -9,17 +9,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.slipway.core.internal.builder.BuilderStateException;
 import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.internal.text.BooleanWords;
 import dev.slipway.core.internal.text.InvalidValueException;
-import dev.slipway.core.json.MalformedSpecException.Remedy;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.Secrets;
+import dev.slipway.core.model.Toleration;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +107,10 @@ final class JsonErrorTranslator {
   MalformedSpecException of(JsonMappingException e, String from) {
     JsonPath place = JsonPath.at(from).follow(e.getPath());
     JsonNode there = JsonPath.node(node, e.getPath());
+    Optional<MalformedSpecException> earlier = unknownOfRecord(e, from, there);
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
     MalformedSpecException malformed = translate(e, place, there);
     // The message of Jackson's exception contains the value.
     if (!place.isSecret(there)) {
@@ -111,9 +119,43 @@ final class JsonErrorTranslator {
     return malformed;
   }
 
+  /**
+   * Returns an unknown property of a record that lacks or refuses a value. Jackson reports it only
+   * after it has created the record, although it may be the misspelt name of that value.
+   */
+  private Optional<MalformedSpecException> unknownOfRecord(
+      JsonMappingException e, String from, JsonNode there) {
+    List<JsonMappingException.Reference> path = e.getPath();
+    Object owner = null;
+    if (e instanceof ValueInstantiationException refused) {
+      owner = refused.getType().getRawClass();
+    } else if (there.isMissingNode() && !path.isEmpty()) {
+      owner = path.get(path.size() - 1).getFrom();
+      path = path.subList(0, path.size() - 1);
+    }
+    if (!(owner instanceof Class<?> type)
+        || !type.isRecord()
+        || !type.getPackageName().equals(Toleration.class.getPackageName())) {
+      return Optional.empty();
+    }
+    List<String> known =
+        Stream.of(type.getRecordComponents()).map(RecordComponent::getName).sorted().toList();
+    List<String> ofKind =
+        Stream.of(type.getInterfaces()).map(JsonErrorTranslator::kindProperty).toList();
+    JsonPath place = JsonPath.at(from).follow(path);
+    JsonNode object = JsonPath.node(node, path);
+    return object.properties().stream()
+        .map(Map.Entry::getKey)
+        .filter(name -> !known.contains(name) && !ofKind.contains(name))
+        .findFirst()
+        .map(name -> ofUnknown(type, object, place.field(name), name, known));
+  }
+
   private MalformedSpecException translate(JsonMappingException e, JsonPath place, JsonNode there) {
     if (e instanceof UnrecognizedPropertyException unknown) {
       return ofUnknown(
+          unknown.getReferringClass(),
+          JsonPath.node(node, e.getPath().subList(0, e.getPath().size() - 1)),
           place,
           unknown.getPropertyName(),
           unknown.getKnownPropertyIds().stream().map(Object::toString).sorted().toList());
@@ -130,12 +172,25 @@ final class JsonErrorTranslator {
         && YamlScalars.isBoolean(there)) {
       return ofBoolean(place, there, e.getPath());
     }
+    if (e instanceof MismatchedInputException mismatched) {
+      Class<?> type = mismatched.getTargetType();
+      return new MalformedSpecException(place.toString(), place.value(there), expected(type, there))
+          .with(remedy(type, there));
+    }
     return new MalformedSpecException(
-        place.toString(),
-        place.value(there),
-        e instanceof MismatchedInputException mismatched
-            ? expected(mismatched.getTargetType(), there)
-            : firstLine(e.getOriginalMessage()));
+        place.toString(), place.value(there), firstLine(e.getOriginalMessage()));
+  }
+
+  private static Remedy remedy(@Nullable Class<?> type, JsonNode there) {
+    if (type != null && type.isEnum()) {
+      return there.isMissingNode()
+          ? new Remedy.Replacement(TextNode.valueOf(constants(type).get(0)), false)
+          : Remedy.ofWord(there, constants(type));
+    }
+    if (type == String.class && there.isMissingNode()) {
+      return new Remedy.Replacement(TextNode.valueOf("a"), false);
+    }
+    return isQuoted(type, there) ? Remedy.ofQuoted(there.textValue()) : new Remedy.Removal();
   }
 
   /** Reports a boolean in the place of a text. */
@@ -169,14 +224,37 @@ final class JsonErrorTranslator {
             : "put the value in quotes");
   }
 
-  private static MalformedSpecException ofUnknown(JsonPath place, String name, List<String> known) {
+  private static MalformedSpecException ofUnknown(
+      Class<?> type, JsonNode object, JsonPath place, String name, List<String> known) {
+    if (type == Toleration.class && name.equals("operator")) {
+      return ofOperator(place, object, known);
+    }
     Optional<DslNames.Form> form = DslNames.among(name, known);
     return new MalformedSpecException(
             place.toString(),
             "unknown property",
             form.map(one -> one.describe() + ", for " + name + " of the DSL")
                 .orElseGet(() -> String.join(", ", known)))
-        .with(new Remedy.Renaming(form));
+        .with(new Remedy.Renaming(form, known));
+  }
+
+  /** Reports the operator of a toleration that was copied from a pod. */
+  private static MalformedSpecException ofOperator(
+      JsonPath place, JsonNode toleration, List<String> known) {
+    boolean isAnyValue = toleration.path("operator").asText().equalsIgnoreCase("Exists");
+    String fix = "remove operator";
+    if (!toleration.has("key")) {
+      fix += ", and add a toleration with its key for each taint";
+    } else if (isAnyValue == toleration.has("value")) {
+      fix += isAnyValue ? " and value" : ", and add value: \"\"";
+    }
+    return new MalformedSpecException(
+            place.toString(), "unknown property", String.join(", ", known))
+        .explained(
+            "A toleration has only key, value and effect. With a value, it works like the operator"
+                + " Equal. Without a value, it works like Exists.",
+            fix)
+        .with(new Remedy.Renaming(Optional.empty(), List.of()));
   }
 
   private static String expected(@Nullable Class<?> type, JsonNode there) {
@@ -184,30 +262,44 @@ final class JsonErrorTranslator {
     if (isNumber(type) && there.asText().matches("-?0\\d+")) {
       return expected + ", without leading zeros";
     }
-    boolean quoted =
-        there.isTextual()
-            && ((isNumber(type) && there.textValue().matches("-?\\d+"))
-                || (isBoolean(type) && there.textValue().matches("true|false")));
-    return quoted ? expected + ", without quotes" : expected;
+    return isQuoted(type, there) ? expected + ", without quotes" : expected;
+  }
+
+  private static boolean isQuoted(@Nullable Class<?> type, JsonNode there) {
+    return there.isTextual()
+        && ((isNumber(type) && there.textValue().matches("-?\\d+"))
+            || (isBoolean(type) && there.textValue().matches("true|false")));
   }
 
   private MalformedSpecException ofKind(Class<?> base, JsonPath place, JsonNode there) {
-    JsonTypeInfo info = base.getAnnotation(JsonTypeInfo.class);
-    String property = info == null ? "kind" : info.property();
+    String property = kindProperty(base);
     String expectation = knownKinds(base);
+    JsonNode kind = there.path(property);
     return there.isObject()
         ? new MalformedSpecException(
-            place.field(property).toString(), JsonPath.text(there.path(property)), expectation)
+                place.field(property).toString(), JsonPath.text(kind), expectation)
+            .with(Remedy.ofKind(there, kind, kindsOf(base)))
         : new MalformedSpecException(
             place.toString(),
             place.value(there),
             "an object with " + property + ": " + expectation);
   }
 
-  private String knownKinds(Class<?> base) {
+  private static String kindProperty(Class<?> base) {
+    JsonTypeInfo info = base.getAnnotation(JsonTypeInfo.class);
+    return info == null ? "kind" : info.property();
+  }
+
+  private List<String> kindsOf(Class<?> base) {
     JsonSubTypes closed = base.getAnnotation(JsonSubTypes.class);
-    if (closed != null) {
-      return oneOf(Arrays.stream(closed.value()).map(JsonSubTypes.Type::name).toList());
+    return closed == null
+        ? List.of(kinds.known(base).split(", ", -1))
+        : Arrays.stream(closed.value()).map(JsonSubTypes.Type::name).toList();
+  }
+
+  private String knownKinds(Class<?> base) {
+    if (base.isAnnotationPresent(JsonSubTypes.class)) {
+      return oneOf(kindsOf(base));
     }
     String known = kinds.known(base);
     String artifact =
@@ -267,7 +359,8 @@ final class JsonErrorTranslator {
         place.toString().endsWith(".quorum")
             ? name.replaceFirst("^(zookeeper|kraft)\\.", "")
             : name;
-    return new MalformedSpecException(place.toString(), own + ": " + value, expectation);
+    return new MalformedSpecException(place.toString(), own + ": " + value, expectation)
+        .with(Remedy.ofRefusal(there, name, value));
   }
 
   private static boolean isNumber(@Nullable Class<?> type) {
@@ -292,7 +385,7 @@ final class JsonErrorTranslator {
       return "true or false";
     }
     if (type.isEnum()) {
-      return oneOf(Arrays.stream(type.getEnumConstants()).map(Object::toString).toList());
+      return oneOf(constants(type));
     }
     if (type == String.class) {
       return "a string";
@@ -306,6 +399,10 @@ final class JsonErrorTranslator {
     return type == DataSize.class || type == Cpu.class || type == Duration.class
         ? "a string"
         : "an object";
+  }
+
+  private static List<String> constants(Class<?> type) {
+    return Arrays.stream(type.getEnumConstants()).map(Object::toString).toList();
   }
 
   private static String oneOf(List<String> names) {

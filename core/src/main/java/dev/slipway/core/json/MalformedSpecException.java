@@ -1,11 +1,12 @@
 package dev.slipway.core.json;
 
-import dev.slipway.core.internal.builder.RequiredAttribute;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProvisioningException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Thrown for a text that isn't a valid specification in JSON or YAML, and for a specification that
  * can't be written as JSON.
  *
- * <p>The message has all {@linkplain #mistakes() mistakes} of a document. The other methods
- * describe the one that was found first.
+ * <p>The message has all {@linkplain #mistakes() mistakes} of a document. {@link #problems} returns
+ * the problems of the rest of the document. The other methods describe the mistake that was found
+ * first.
  */
 public final class MalformedSpecException extends ProvisioningException {
   private static final long serialVersionUID = 1L;
@@ -29,18 +31,7 @@ public final class MalformedSpecException extends ProvisioningException {
   private int line;
   private transient @Nullable List<MalformedSpecException> mistakes;
   private transient Remedy remedy = new Remedy.Removal();
-
-  /** The edit of a document after which its other mistakes can be found. */
-  sealed interface Remedy {
-    /** The removal of an invalid value. */
-    record Removal() implements Remedy {}
-
-    /** The replacement of an unknown property by its form in documents, or else its removal. */
-    record Renaming(Optional<DslNames.Form> form) implements Remedy {}
-
-    /** The addition of examples for required properties. */
-    record Addition(List<RequiredAttribute> missing) implements Remedy {}
-  }
+  private transient @Nullable PartialDocument readable;
 
   MalformedSpecException(String place, String value, String expectation) {
     this(place, value, expectation, value + " (expected: " + expectation + ")");
@@ -112,6 +103,10 @@ public final class MalformedSpecException extends ProvisioningException {
     return this;
   }
 
+  void setReadable(PartialDocument document) {
+    readable = document;
+  }
+
   Remedy remedy() {
     return remedy;
   }
@@ -122,6 +117,21 @@ public final class MalformedSpecException extends ProvisioningException {
    */
   public List<MalformedSpecException> mistakes() {
     return mistakes == null ? List.of(this) : mistakes;
+  }
+
+  /**
+   * Checks the part of the document that could be read, and returns its errors and warnings with
+   * their lines. Problems that depend on a value with a mistake are left out. The result is empty
+   * if nothing could be read, as after a mistake of the syntax.
+   *
+   * <p>The check gets an incomplete specification, which every target refuses to deploy.
+   *
+   * @param check finds the problems of a specification, such as {@code
+   *     KubernetesResources::problems}; it may throw them as an {@link
+   *     dev.slipway.core.problem.InvalidPlanException}
+   */
+  public List<Problem> problems(Function<ClusterSpec, List<Problem>> check) {
+    return readable == null ? List.of() : readable.problems(check);
   }
 
   /**

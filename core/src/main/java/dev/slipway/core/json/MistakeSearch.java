@@ -4,18 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.internal.builder.RequiredAttribute;
-import dev.slipway.core.json.MalformedSpecException.Remedy;
+import dev.slipway.core.json.EditedTree.Position;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.settings.NameSuggestion;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,42 +30,37 @@ final class MistakeSearch {
   /** The characters of all conversions together, so that a large document is refused quickly. */
   private static final int MAX_CONVERTED = 30_000_000;
 
-  private final JsonNode root;
+  /** The properties whose absence can cause problems, and which may be written at a wrong level. */
+  private static final Map<String, Set<String>> SECTIONS =
+      Map.of(
+          "/spec", Set.of("clients", "listeners", "mesh", "monitoring", "security"),
+          "/spec/kafka", Set.of("placement", "resources", "settings", "storage", "version"),
+          "/spec/quorum", Set.of("placement", "resources", "storage"),
+          "/spec/security", Set.of("listeners", "users"));
+
+  private final EditedTree tree;
   private final Function<String, JsonNode> parser;
   private final List<MalformedSpecException> mistakes = new ArrayList<>();
 
-  /** The places, as the user has written them, that have a mistake or an edit. */
-  private final Set<String> known = new HashSet<>();
+  /** The places, as the user has written them, whose values are removed or made up. */
+  private final Set<String> lost = new HashSet<>();
 
+  /** The places that have got another value, which each gets only once. */
+  private final Set<String> replaced = new HashSet<>();
+
+  /** The nodes that are made up, or have lost a value. */
   private final Set<JsonNode> edited = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final IdentityHashMap<JsonNode, List<Integer>> writtenIndexes = new IdentityHashMap<>();
-  private final IdentityHashMap<JsonNode, Map<String, String>> writtenNames =
-      new IdentityHashMap<>();
-  private boolean isComplete;
 
-  /**
-   * A node of the tree.
-   *
-   * @param path its place in the edited tree
-   * @param written its place in the document
-   * @param name its name, if its parent is an object
-   * @param index its index, if its parent is a list
-   */
-  private record Position(
-      @Nullable Position parent,
-      JsonNode node,
-      JsonPath path,
-      JsonPath written,
-      String name,
-      int index) {}
+  private boolean isComplete;
+  private @Nullable ClusterSpec readable;
 
   /**
    * Creates a search that edits a tree.
    *
    * @param parser parses JSON
    */
-  MistakeSearch(JsonNode root, Function<String, JsonNode> parser) {
-    this.root = root;
+  MistakeSearch(EditedTree tree, Function<String, JsonNode> parser) {
+    this.tree = tree;
     this.parser = parser;
   }
 
@@ -75,7 +71,7 @@ final class MistakeSearch {
    * @param characters the length of the document
    */
   List<MalformedSpecException> run(
-      MalformedSpecException first, Consumer<JsonNode> conversion, int characters) {
+      MalformedSpecException first, Function<JsonNode, ClusterSpec> conversion, int characters) {
     int conversions = Math.min(MAX_CONVERSIONS, MAX_CONVERTED / Math.max(characters, 1));
     MalformedSpecException failure = first;
     while (recordAndEdit(failure)) {
@@ -83,7 +79,7 @@ final class MistakeSearch {
         return mistakes;
       }
       try {
-        conversion.accept(root);
+        readable = conversion.apply(tree.root());
         break;
       } catch (MalformedSpecException next) {
         failure = next;
@@ -98,124 +94,163 @@ final class MistakeSearch {
     return isComplete;
   }
 
+  /** Returns the specification of the edited tree; empty if that tree still has a mistake. */
+  Optional<ClusterSpec> readable() {
+    return Optional.ofNullable(readable);
+  }
+
   /** Returns false if the rest of the document can't be searched. */
   private boolean recordAndEdit(MalformedSpecException failure) {
     String place = failure.place();
-    Position nearest = nearest(place);
-    boolean isFirst = mistakes.isEmpty();
-    if (!nearest.path.contains(place) || place.equals("$.apiVersion")) {
+    Position nearest = tree.nearest(place);
+    Remedy remedy = failure.remedy();
+    if (!nearest.path().contains(place)
+        || (place.equals("$.apiVersion") && remedy instanceof Remedy.Removal)) {
       mistakes.add(failure);
       return false;
     }
-    String rest = place.substring(nearest.path.toString().length());
-    String written = nearest.written + rest;
-    boolean isConsequence =
-        failure.remedy() instanceof Remedy.Addition addition
-            ? addition.missing().stream()
-                .allMatch(one -> known.contains(nearest.written.field(one.name()).toString()))
-            : known.contains(written) || (rest.isEmpty() && edited.contains(nearest.node));
-    if (isFirst || !isConsequence) {
+    String steps = nearest.stepsTo(place);
+    String written = nearest.written() + steps;
+    if (mistakes.isEmpty() || !isConsequence(remedy, nearest, steps)) {
       mistakes.add(failure.at(written));
     }
-    known.add(written);
-    if (failure.remedy() instanceof Remedy.Renaming renaming && rest.isEmpty()) {
-      renaming.form().ifPresent(form -> rename(nearest, form));
-      return remove(nearest);
+    Position parent = nearest.parent();
+    if (remedy instanceof Remedy.Renaming renaming && parent != null && steps.isEmpty()) {
+      rename(parent, nearest, renaming);
+      return true;
     }
-    if (nearest.node instanceof ObjectNode object && nearest.parent != null) {
-      if (failure.remedy() instanceof Remedy.Addition addition
-          && addition.missing().stream().allMatch(one -> !object.has(one.name()))
-          && addition.missing().stream().allMatch(RequiredAttribute::hasExample)) {
-        addition.missing().forEach(one -> add(nearest, one.name(), parser.apply(one.json())));
+    if (remedy instanceof Remedy.Replacement replacement && replaced.add(written)) {
+      if (steps.matches("\\.\\w+") && nearest.node().isObject()) {
+        set(nearest, steps.substring(1), replacement);
         return true;
       }
-      // Records name their unknown properties only if they have all required ones.
-      if (rest.matches("\\.\\w+") && known.add(written + " is added")) {
-        add(nearest, rest.substring(1), object.textNode("a"));
+      if (steps.isEmpty() && parent != null && parent.node().isObject()) {
+        set(parent, nearest.name(), replacement);
+        return true;
+      }
+      if (steps.isEmpty()
+          && replacement.isMeant()
+          && parent != null
+          && parent.node() instanceof ArrayNode list) {
+        list.set(nearest.index(), replacement.value());
         return true;
       }
     }
-    markEdited(nearest.parent);
+    if (remedy instanceof Remedy.PropertyRemoval property) {
+      return remove(tree.nearest(nearest.path().field(property.name()).toString()));
+    }
+    if (remedy instanceof Remedy.Addition addition
+        && nearest.node().isObject()
+        && addition.missing().stream().noneMatch(one -> nearest.node().has(one.name()))
+        && addition.missing().stream().allMatch(RequiredAttribute::hasExample)) {
+      for (RequiredAttribute missing : addition.missing()) {
+        set(nearest, missing.name(), new Remedy.Replacement(parser.apply(missing.json()), false));
+      }
+      return true;
+    }
     return remove(nearest);
   }
 
-  private void add(Position object, String name, JsonNode value) {
-    ((ObjectNode) object.node).set(name, value);
-    known.add(object.written.field(name).toString());
-    edited.add(value);
-    markEdited(object);
+  private boolean isConsequence(Remedy remedy, Position nearest, String steps) {
+    if (remedy instanceof Remedy.Addition addition) {
+      return addition.missing().stream().allMatch(one -> isLost(nearest, one.name()));
+    }
+    if (remedy instanceof Remedy.PropertyRemoval property) {
+      return edited.contains(nearest.node().path(property.name()));
+    }
+    return lost.contains(nearest.written() + steps)
+        || (steps.isEmpty() && edited.contains(nearest.node()));
   }
 
-  /** Adds the value of a property under its name in documents, if it has the same form there. */
-  private void rename(Position property, DslNames.Form form) {
-    String name = form.property();
-    if (property.parent == null
-        || !(property.parent.node instanceof ObjectNode object)
-        || object.has(name)) {
+  private boolean isLost(Position object, String name) {
+    return lost.contains(object.written().field(name).toString());
+  }
+
+  private void set(Position object, String name, Remedy.Replacement replacement) {
+    JsonNode value = replacement.value();
+    boolean isAdded = !object.node().has(name);
+    ((ObjectNode) object.node()).set(name, value);
+    if (replacement.isMeant()) {
       return;
     }
-    known.add(property.parent.written.field(name).toString());
-    if (name.equals("quorum") && property.node instanceof ObjectNode quorum) {
-      quorum.putIfAbsent("kind", quorum.textNode(property.name));
-    } else if (!form.describe().equals(name)) {
-      return;
+    lost.add(object.written().field(name).toString());
+    markEdited(object);
+    tree.markUnknown(object.node(), name);
+    // Problems name a text at various places of its object.
+    if (isAdded && value.isTextual() && !name.equals("kind")) {
+      tree.markUnknown(object.node());
     }
-    object.set(name, property.node);
-    writtenNames.computeIfAbsent(object, any -> new HashMap<>()).put(name, property.name);
+    // Small numbers and booleans are shared by all trees.
+    if (value.isTextual() || value.isContainerNode()) {
+      edited.add(value);
+    }
+  }
+
+  /** Gives an unknown property the name that was meant, or removes it. */
+  private void rename(Position parent, Position property, Remedy.Renaming renaming) {
+    ObjectNode object = (ObjectNode) parent.node();
+    String written = property.name();
+    Optional<String> meant =
+        renaming
+            .form()
+            .map(DslNames.Form::property)
+            .or(() -> new NameSuggestion(renaming.known()).to(written));
+    if (meant.isPresent() && !object.has(meant.get())) {
+      String name = meant.get();
+      boolean hasSameForm = renaming.form().map(DslNames.Form::describe).orElse(name).equals(name);
+      if (!hasSameForm && name.equals("quorum") && property.node() instanceof ObjectNode quorum) {
+        quorum.putIfAbsent("kind", quorum.textNode(written));
+        hasSameForm = true;
+      }
+      // The value may be removed later, and is then no missing one.
+      lost.add(parent.written().field(name).toString());
+      if (hasSameForm) {
+        tree.rename(object, written, name);
+        return;
+      }
+    }
+    object.remove(written);
+    meant.ifPresent(name -> tree.markUnknown(object, name));
+    if (renaming.form().isEmpty()) {
+      markPossibleMeanings(object, written, renaming.known());
+    }
+  }
+
+  /** Marks the absent properties for which an unknown one may stand. */
+  private void markPossibleMeanings(ObjectNode object, String written, List<String> known) {
+    // Most problems depend on the version, and hardly any other word stands for it.
+    boolean namesVersion = written.toLowerCase(Locale.ROOT).contains("version");
+    known.stream()
+        .filter(name -> !object.has(name) && (namesVersion || !name.equals("version")))
+        .forEach(name -> tree.markUnknown(object, name));
+    String misplaced = namesVersion ? "version" : written;
+    SECTIONS.forEach((pointer, names) -> {
+      JsonNode section = tree.root().at(pointer);
+      if (names.contains(misplaced) && section.isObject() && !section.has(misplaced)) {
+        tree.markUnknown(section, misplaced);
+      }
+    });
   }
 
   private boolean remove(Position position) {
-    Position parent = position.parent;
-    if (parent == null || position.path.toString().equals("$.spec")) {
+    Position parent = position.parent();
+    if (parent == null || position.path().toString().equals("$.spec")) {
       return false;
     }
-    if (parent.node instanceof ArrayNode list) {
-      writtenIndexes
-          .computeIfAbsent(
-              list, any -> new ArrayList<>(IntStream.range(0, list.size()).boxed().toList()))
-          .remove(/* index */ position.index);
-      list.remove(position.index);
+    if (parent.node() instanceof ArrayNode list) {
+      tree.remove(list, position.index());
     } else {
-      ((ObjectNode) parent.node).remove(position.name);
+      ((ObjectNode) parent.node()).remove(position.name());
+      tree.markUnknown(parent.node(), position.name());
     }
-    known.add(position.written.toString());
+    lost.add(position.written().toString());
+    markEdited(parent);
     return true;
   }
 
-  private void markEdited(@Nullable Position position) {
-    for (Position above = position; above != null; above = above.parent) {
-      edited.add(above.node);
+  private void markEdited(Position position) {
+    for (Position above = position; above != null; above = above.parent()) {
+      edited.add(above.node());
     }
-  }
-
-  /** Returns the node of a place, or else its nearest parent. */
-  private Position nearest(String place) {
-    Position found = new Position(null, root, JsonPath.root(), JsonPath.root(), "", 0);
-    for (Position child = child(found, place); child != null; child = child(found, place)) {
-      found = child;
-    }
-    return found;
-  }
-
-  private @Nullable Position child(Position parent, String place) {
-    JsonNode node = parent.node;
-    for (int i = 0; node.isArray() && i < node.size(); i++) {
-      JsonPath path = parent.path.index(i);
-      if (path.contains(place)) {
-        List<Integer> indexes = writtenIndexes.get(node);
-        JsonPath written = parent.written.index(indexes == null ? i : indexes.get(i));
-        return new Position(parent, node.get(i), path, written, "", i);
-      }
-    }
-    for (Map.Entry<String, JsonNode> property : node.properties()) {
-      String name = property.getKey();
-      JsonPath path = parent.path.field(name);
-      if (path.contains(place)) {
-        String written = writtenNames.getOrDefault(node, Map.of()).getOrDefault(name, name);
-        return new Position(
-            parent, property.getValue(), path, parent.written.field(written), name, 0);
-      }
-    }
-    return null;
   }
 }

@@ -264,13 +264,20 @@ public final class SpecJson {
     try {
       return new SpecDocument(convert(root, reader), root, paths -> lines(text, paths));
     } catch (MalformedSpecException first) {
-      MistakeSearch search = new MistakeSearch(root, this::parse);
+      EditedTree tree = new EditedTree(root);
+      MistakeSearch search = new MistakeSearch(tree, this::parse);
       List<MalformedSpecException> found =
           withLines(text, search.run(first, edited -> convert(edited, reader), text.length()));
-      throw MalformedSpecException.of(
-          found.get(0),
-          found.stream().sorted(Comparator.comparingInt(one -> one.line().orElse(0))).toList(),
-          search.isComplete());
+      MalformedSpecException all =
+          MalformedSpecException.of(
+              found.get(0),
+              found.stream().sorted(Comparator.comparingInt(one -> one.line().orElse(0))).toList(),
+              search.isComplete());
+      search
+          .readable()
+          .map(spec -> new PartialDocument(spec, tree, paths -> lines(text, paths)))
+          .ifPresent(all::setReadable);
+      throw all;
     }
   }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.slipway.core.model.NamespacesSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that one call reports all mistakes of a document, and nothing that follows from them. */
 class AllMistakesTest {
@@ -55,12 +57,11 @@ class AllMistakesTest {
             "10 $.spec.kafka.topics[1]",
             "12 $.spec.kafka.topics[2].retention",
             "13 $.spec.kafka.topics[2].replicas",
-            "14 $.spec.namespaces.kafka",
             "14 $.spec.namespaces.kafak",
             "15 $.metadata");
     assertThat(failure(document))
         .hasMessageStartingWith(
-            "The document has 10 mistakes:\n  - line 5, $.spec.kafka.brokers: \"three\"");
+            "The document has 9 mistakes:\n  - line 5, $.spec.kafka.brokers: \"three\"");
   }
 
   @Test
@@ -86,6 +87,70 @@ class AllMistakesTest {
             "$.spec.secured security",
             "$.spec.secured.users[0].produce produces",
             "$.spec.secured.users[0].write acls: [{resource: TOPIC, name: …, allows: [WRITE]}]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          topics: [{name: a, replicas: three, partitions: 0}]                  | topics[0].replicas topics[0]
+          topics: [{name: a, replicas: 0, partitions: 0}]                      | topics[0] topics[0]
+          topics: [{name: a, partitions: "0"}]                                 | topics[0].partitions topics[0]
+          topcs: [{name: a, partition: x}]                                     | topcs topcs[0].partition topcs[0].partition
+          topics: [{nme: a}]                                                   | topics[0].nme
+          storage: {kind: Persistent, size: 5GB}                               | storage.kind storage.size
+          storage: {type: persistent, size: 5GB}                               | storage.kind storage.type storage.size
+          storage: {kind: local, path: /data}                                  | storage.kind
+          placement: {spread: {topologyKey: zone, minDomain: 3, maxSkew: 1}}   | placement.spread.minDomain placement.spread.maxSkew
+          placement: {spread: {topologyKey: "", minDomains: 0}}                | placement.spread placement.spread
+          placement: {nodeAffinity: [{key: a, operator: In, values: []}]}      | placement.nodeAffinity[0].operator placement.nodeAffinity[0]
+          placement: {nodeAffinity: [{key: a, operator: Gt}]}                  | placement.nodeAffinity[0].operator
+          pod: {mounts: [{kind: Secret, sourc: a, path: [a]}]}                 | pod.mounts[0].kind pod.mounts[0].sourc pod.mounts[0].path
+          pod: {mounts: [{path: /a}]}                                          | pod.mounts[0].kind pod.mounts[0].source
+          """)
+  void findsMistakesBehindOthers(String property, String places) {
+    assertThat(failure(START + "  kafka: {brokers: 3, " + property + "}\n").mistakes())
+        .extracting(mistake -> mistake.place().replace("$.spec.kafka.", ""))
+        .containsExactlyInAnyOrder(places.split(" ", -1));
+  }
+
+  @Test
+  void searchesBehindWrongVersionUnlessItIsLaterOne() {
+    String rest = "spec:\n  quorum: {kind: KRaft, controlers: 0}\n  kafka: {brokers: 3}\n";
+
+    assertThat(places("apiVersion: v1\n" + rest))
+        .containsExactly(
+            "1 $.apiVersion",
+            "3 $.spec.quorum.kind",
+            "3 $.spec.quorum.controlers",
+            "3 $.spec.quorum.controlers");
+    assertThat(places("apiVersion: slipway.dev/v2\n" + rest)).containsExactly("1 $.apiVersion");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          key: a, operator: Equal, value: b, effect: NoSchedule | remove operator
+          key: a, operator: Exists                              | remove operator
+          key: a, operator: Exists, value: b                    | remove operator and value
+          key: a, operator: Equal                               | remove operator, and add value: ""
+          operator: Exists                                      | remove operator, and add a toleration with its key for each taint
+          """)
+  void namesFormOfTolerationOfPod(String toleration, String fix) {
+    assertThat(
+            failure(
+                    START
+                        + "  kafka: {brokers: 3, placement: {tolerations: [{"
+                        + toleration
+                        + "}]}}\n")
+                .mistakes()
+                .get(0))
+        .hasMessageContaining(
+            "tolerations[0].operator: A toleration has only key, value and effect")
+        .hasMessageEndingWith("fix: " + fix);
   }
 
   @Test

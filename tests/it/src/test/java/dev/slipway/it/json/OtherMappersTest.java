@@ -89,7 +89,7 @@ class OtherMappersTest {
   @MethodSource("mappers")
   void failsWithErrorOfSpecJson(Mapper mapper) {
     assertThatThrownBy(() -> mapper.reader.apply("{\"cluster\": {\"kafka\": {\"brokres\": 3}}}"))
-        .hasStackTraceContaining("MalformedSpecException: The document has 3 mistakes:")
+        .hasStackTraceContaining("MalformedSpecException: The document has 2 mistakes:")
         .hasStackTraceContaining("$.spec.kafka.brokres: unknown property");
   }
 

@@ -114,7 +114,9 @@ final class SchemaGenerator {
     if (raw == Duration.class) {
       return node()
           .put("type", "string")
-          .put("pattern", "^P([0-9]+D)?(T([0-9]+H)?([0-9]+M)?([0-9.]+S)?)?$|^([0-9]+d)?([0-9]+h)?([0-9]+m)?([0-9]+s)?([0-9]+ms)?$");
+          .put(
+              "pattern",
+              "^P([0-9]+D)?(T([0-9]+H)?([0-9]+M)?([0-9.]+S)?)?$|^([0-9]+d)?([0-9]+h)?([0-9]+m)?([0-9]+s)?([0-9]+ms)?$");
     }
     if (raw.isEnum()) {
       return node().put("type", "string").set("enum", mapper.valueToTree(raw.getEnumConstants()));
