@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.testing.ApiServerExtension;
@@ -118,6 +120,31 @@ class DiffTextSimulationTest {
                 .build()));
 
     new GoldenFolder(Path.of("src/test/resources/output/diff")).matches(texts);
+  }
+
+  @Test
+  void namesDroppedTopicAndRebalance() {
+    target.deploy(base).close();
+    ClusterSpec next = cluster(base.withoutTopic("audit")).kafka(4).build();
+
+    Changes changes = target.diff(next);
+
+    assertThat(changes.warnings())
+        .filteredOn(warning -> warning.code() == ProblemCode.PART_SKIPPED)
+        .extracting(Problem::place)
+        .containsExactly("kafka.topics[audit]", "kafka.brokers");
+    assertThat(List.of(changes.toString(), changes.toMarkdown(), changes.explain()))
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains(
+                    "stays in Kafka with its records",
+                    "deleteTopics(...)",
+                    "Existing partitions stay",
+                    "rebalance()"));
+    target.deployApproved(next, changes.summary().approval()).close();
+    assertThat(simulation.kafka.topics).containsKey("audit");
+    assertThat(text(next)).startsWith("nothing to change").doesNotContain("PLAN-160");
+    assertThat(text(cluster(next).kafka(3).build())).doesNotContain("PLAN-160");
   }
 
   @Test

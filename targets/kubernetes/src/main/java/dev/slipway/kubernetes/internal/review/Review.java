@@ -4,6 +4,7 @@ import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.Severity;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
@@ -118,14 +119,22 @@ public final class Review {
             .orElseGet(() ->
                 (isNew ? approvalOfNewCluster(all) : approval(all, !unspecified.isEmpty()))
                     + (notCompared.stream().anyMatch(NotCompared::isFailure) ? PARTIAL : "")),
-        // The plan after a migration also has the errors that its phases have made obsolete.
-        target
-            .skipped()
-            .after(
-                goal.warnings().stream()
-                    .filter(problem -> problem.severity() == Severity.WARNING)
-                    .toList()),
+        warnings(),
         consent);
+  }
+
+  private List<Problem> warnings() {
+    return target
+        .skipped()
+        .after(
+            Stream.concat(
+                    // The plan after a migration also has the errors that its phases have made
+                    // obsolete.
+                    goal.warnings().stream()
+                        .filter(problem -> problem.severity() == Severity.WARNING),
+                    deployed.stream()
+                        .flatMap(before -> RemainingWork.of(before.spec(), goal.spec()).stream()))
+                .toList());
   }
 
   private ChangeSet.Consent consent(List<ChangeRisk> risks, List<ChangeRisk> unspecified) {
@@ -143,10 +152,16 @@ public final class Review {
     return cluster.state().stream()
         .filter(state ->
             hasAllTopics ? state.isUnfinished() : state.read(StateField.UNFINISHED).isPresent())
-        .map(state ->
-            ChangeItem.of(Action.PATCH, state.object(), ChangeReason.INTERRUPTED_CHANGE.of()))
-        .map(change -> new ChangeStep(Step.Kind.OBJECTS, "", List.of(change)))
+        .map(Review::completionOf)
         .toList();
+  }
+
+  /** Returns the step that removes the records of an interrupted call from a state. */
+  static ChangeStep completionOf(ClusterState state) {
+    return new ChangeStep(
+        Step.Kind.OBJECTS,
+        "",
+        List.of(ChangeItem.of(Action.PATCH, state.object(), ChangeReason.INTERRUPTED_CHANGE.of())));
   }
 
   /** Marks the changes of refused objects, and appends the other refusals. */
