@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.advice.EnvironmentReader;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
+import dev.slipway.kubernetes.internal.engine.ClusterRestart;
 import dev.slipway.kubernetes.internal.engine.ClusterUpdate;
 import dev.slipway.kubernetes.internal.engine.Maintenance;
 import dev.slipway.kubernetes.internal.engine.UpdateKey;
@@ -562,6 +563,74 @@ public final class KubernetesTarget
   }
 
   /**
+   * Returns the changes that {@link #restart} would make, with their risks and their approval;
+   * nothing is changed.
+   *
+   * @throws ApplyException if {@link #restart} would refuse the restart before it begins
+   */
+  @CheckReturnValue
+  public Changes diffRestart(String name, String namespace, String... nodes) {
+    Set<String> names = Set.copyOf(List.of(nodes));
+    return ClusterCall.read(context(name, namespace), target -> ClusterRestart.diff(target, names))
+        .toChanges();
+  }
+
+  /**
+   * Restarts nodes without a change, in the order and under the conditions of {@link #deploy}, and
+   * returns when all nodes serve. Like {@link #deploy}, it needs no consent: a cluster's only
+   * broker, controller or ZooKeeper server loses its data if it has no volume. After a loss of the
+   * metadata, the specified topics and users are created again.
+   *
+   * <p>No object is applied, so a hold, patches and changes by hand stay. A named node that isn't
+   * ready restarts first. The others restart only when the remaining nodes are ready.
+   *
+   * <p>For a day after the beginning of an interrupted restart, a call for the same nodes continues
+   * it: it leaves out the nodes that have a new pod that is ready, with a warning. The next restart
+   * or deployment removes temporary replicas and a replication throttle.
+   *
+   * @param name the cluster's name
+   * @param namespace the namespace of its brokers
+   * @param nodes the names of the pods, as in {@link #status}; none means all nodes
+   * @return the changes that were made
+   * @throws ApplyException if there is no such cluster or node, a change of the nodes is
+   *     unfinished, another call is changing the cluster, or a pod couldn't start again; nothing
+   *     was changed
+   * @throws NotReadyException if a node can't restart safely, or doesn't serve, in time
+   */
+  public Changes restart(String name, String namespace, String... nodes) {
+    return runRestart(name, namespace, Optional.empty(), nodes);
+  }
+
+  /**
+   * Restarts nodes like {@link #restart}, but only if its changes are exactly those that {@link
+   * #diffRestart} has returned. The approval is checked while the Lease is held. It is stored while
+   * the restart is unfinished, so the same call continues after an interruption.
+   *
+   * @param approval the {@link Summary#approval()} of these changes
+   * @throws ApplyException with the code {@code NOT_APPROVED} if the specification has changed
+   *     since, or one of the pods was replaced; nothing was changed
+   */
+  public Changes restartApproved(String name, String namespace, String approval, String... nodes) {
+    return runRestart(name, namespace, Optional.of(approval.strip()), nodes);
+  }
+
+  private Changes runRestart(
+      String name, String namespace, Optional<String> approval, String[] nodes) {
+    Set<String> names = Set.copyOf(List.of(nodes));
+    TargetContext target = context(name, namespace);
+    return ClusterCall.run(
+            target,
+            call ->
+                call.reportedAs("Restart")
+                    .change(
+                        ClusterCall.Kind.RESTART,
+                        List.of(names, approval),
+                        () -> ClusterRestart.run(target, names, approval),
+                        Optional::of))
+        .toChanges();
+  }
+
+  /**
    * Returns the status of a cluster, whichever process changes it. It takes at most eight requests
    * to the API server, and no connection to a node. A node whose claim is being deleted isn't
    * ready; to see that, the account must be allowed to list claims.
@@ -642,7 +711,9 @@ public final class KubernetesTarget
    * account may patch them. The topics, settings and users of the running Kafka are compared
    * through the brokers that are ready. {@link Summary#notCompared()} has what couldn't be read.
    *
-   * <p>A change by hand that stays is in {@link Summary#kept()}, and has a warning.
+   * <p>A change by hand that stays is in {@link Summary#kept()}, and has a warning. Warnings also
+   * name the topics that the specification no longer has, which stay in Kafka, and added brokers,
+   * to which no partition moves.
    *
    * <p>The steps include topics outside the specification that get further replicas. The plan's
    * warnings are shown even if nothing changes. They affect neither {@link Changes#isEmpty()} nor

@@ -112,6 +112,7 @@ class BadDaysClusterTest {
       replacesNodeOfBroker();
       ledger.awaitMore(100);
       continuesKilledRestart(folder, admin);
+      restartsOnlyNamedBroker();
       ledger.awaitMore(100);
       takesBackRetentionAfterRestartOfContainer(admin);
       ledger.awaitMore(100);
@@ -119,6 +120,18 @@ class BadDaysClusterTest {
     } finally {
       nodes.forEach(node -> setAvailable(node, false));
     }
+  }
+
+  private void restartsOnlyNamedBroker() {
+    String named = pod("broker-1").get().getMetadata().getUid();
+    String other = pod("broker-0").get().getMetadata().getUid();
+    String node = NAME + "-broker-1";
+    String approval = real.target().diffRestart(NAME, NAME, node).summary().approval();
+
+    real.target().restartApproved(NAME, NAME, approval, node);
+
+    assertThat(isNew(pod("broker-1"), named)).isTrue();
+    assertThat(isNew(pod("broker-0"), other)).isFalse();
   }
 
   /** Restarts a broker of the fullest zone, which also waits for a replica that is being added. */

@@ -43,15 +43,32 @@ public final class StoredApprovals {
       Optional<ClusterState> state,
       List<ChangeRisk> risks,
       List<ChangeRisk> unspecified) {
+    return of(
+        goalParts,
+        state,
+        StateValues.of(state).read(StateField.UNFINISHED).flatMap(Unfinished::approval),
+        risks,
+        unspecified);
+  }
+
+  /**
+   * Returns what a call stores.
+   *
+   * @param interrupted the approval that the state has for an interrupted call of the same kind
+   */
+  public static StoredApproval of(
+      List<String> goalParts,
+      Optional<ClusterState> state,
+      Optional<StoredApproval> interrupted,
+      List<ChangeRisk> risks,
+      List<ChangeRisk> unspecified) {
     String goal = ValueDigests.digest(goalParts);
     Set<String> listed =
         risks.stream()
             .flatMap(risk -> Stream.concat(Stream.of(risk.code().name()), parts(risk, any -> true)))
             .collect(Collectors.toCollection(TreeSet::new));
     Optional<StoredApproval> begun =
-        StateValues.of(state)
-            .read(StateField.UNFINISHED)
-            .flatMap(Unfinished::approval)
+        interrupted
             .filter(stored ->
                 stored.goal().equals(goal)
                     && stored.states().contains(state.orElseThrow().digest()))

@@ -46,6 +46,7 @@ public enum ChangeReason {
   ADDED_METRICS("the metrics %s is added"),
   REMOVED_METRICS("the metrics %s is removed"),
   RESTART_REQUESTED("requested by 'kubectl rollout restart'"),
+  NAMED_BY_CALLER("a restart is requested"),
   METADATA_LOST("the only %s restarts and has no volume, so all topics are lost"),
   PODS_FORBIDDEN("labels or annotations change, and the account may not patch pods"),
   STOPPED_BROKER("an interrupted call has stopped its broker"),

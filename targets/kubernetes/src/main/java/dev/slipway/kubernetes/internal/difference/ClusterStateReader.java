@@ -16,10 +16,17 @@ import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.RestartRequest;
+import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.manifest.Manifests;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -67,7 +74,8 @@ public final class ClusterStateReader {
             UnboundClaims.replaced(
                 rendered.objects(StatefulSet.class), all, VolumeMoves.recorded(plan, all)));
     Map<HasMetadata, ObjectChange> objects = applier.changes(rendered.objects(), observed);
-    Map<String, List<Statement>> restarts = OutdatedPods.reasons(rendered, observed);
+    Map<String, List<Statement>> restarts =
+        OutdatedPods.reasons(rendered, observed, Optional.empty());
     return new Difference(
         rendered,
         observed,
@@ -84,7 +92,47 @@ public final class ClusterStateReader {
         policyKinds,
         target.options().transition().takesOver()
             ? VolumeMoves.NONE
-            : VolumeMoves.of(rendered, observed, () -> StorageClasses.read(target.client())));
+            : VolumeMoves.of(rendered, observed, () -> StorageClasses.read(target.client())),
+        Optional.empty());
+  }
+
+  /**
+   * Returns the difference for a restart without a change. The existing objects take the place of
+   * the rendered ones, so only the pods of these nodes differ.
+   *
+   * @param plan the stored plan
+   */
+  public Difference readForRestart(ClusterPlan plan, Set<String> nodes) {
+    ExistingObjects observed =
+        ExistingObjects.read(
+            target.client(), requests, target.version(), plan.name(), PodNames.namespaces(plan));
+    StateValues state = StateValues.of(observed.state(plan.name()));
+    RestartSelection.requireFinished(plan, state);
+    RestartSelection.requireObjects(
+        plan, observed, object -> target.client().resource(object).get() != null);
+    RenderedPlan existing =
+        new RenderedPlan(
+            plan,
+            Manifests.of(plan.name(), List.of(), List.of(), target.providers().serialization()),
+            Stream.<HasMetadata>concat(
+                    observed.all(StatefulSet.class),
+                    Stream.concat(observed.all(ConfigMap.class), observed.all(Secret.class)))
+                .toList());
+    Optional<RestartRequest> request =
+        Optional.of(
+            RestartSelection.request(nodes, Difference.pods(observed), state, Instant.now()));
+    return new Difference(
+        existing,
+        observed,
+        Map.of(),
+        Scaling.of(existing, observed, target.providers()),
+        List.of(),
+        OutdatedPods.reasons(existing, observed, request),
+        MetadataPatches.none(),
+        false,
+        policyKinds,
+        VolumeMoves.NONE,
+        request);
   }
 
   /**

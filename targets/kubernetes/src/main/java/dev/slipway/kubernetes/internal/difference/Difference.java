@@ -23,6 +23,7 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.SettingChanges;
 import dev.slipway.kubernetes.internal.setting.TopicProtection;
+import dev.slipway.kubernetes.internal.state.RestartRequest;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -37,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,6 +57,7 @@ import java.util.stream.Stream;
  * @param migratesMesh whether a pod has to move into a mesh, out of one, or to another one
  * @param policyKinds the kinds of objects that meshes define
  * @param volumeMoves the nodes that move to other volumes
+ * @param request the pods of a restart without a change; empty in a deployment
  */
 public record Difference(
     RenderedPlan rendered,
@@ -66,7 +69,8 @@ public record Difference(
     MetadataPatches metadata,
     boolean migratesMesh,
     Set<ServedKind> policyKinds,
-    VolumeMoves volumeMoves) {
+    VolumeMoves volumeMoves,
+    Optional<RestartRequest> request) {
 
   /** Returns a copy without the changes of labels and annotations on pods and claims. */
   public Difference withoutMetadata() {
@@ -80,7 +84,8 @@ public record Difference(
         MetadataPatches.none(),
         migratesMesh,
         policyKinds,
-        volumeMoves);
+        volumeMoves,
+        request);
   }
 
   /** Returns the change of an object that differs, as a step lists it. */
@@ -91,6 +96,11 @@ public record Difference(
   /** Returns the names of the pods that have to restart. */
   public List<String> outdated() {
     return List.copyOf(restarts.keySet());
+  }
+
+  /** Checks whether the call only restarts the pods that its caller has named. */
+  public boolean isOnlyRestart() {
+    return request.isPresent();
   }
 
   /** Returns the objects that a step of this kind applies. */
@@ -242,7 +252,8 @@ public record Difference(
         metadata,
         migratesMesh,
         policyKinds,
-        volumeMoves);
+        volumeMoves,
+        request);
   }
 
   public ListenerChanges listeners() {

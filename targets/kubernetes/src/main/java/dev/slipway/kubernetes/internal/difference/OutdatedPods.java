@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.state.RestartRequest;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -46,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  *       broker that has seen later metadata can't use the new one.
  * </ul>
  *
+ * <p>For a {@link RestartRequest}, only its pods and the last case count.
+ *
  * <p>Two other reasons are known only to running servers, and are handled where they occur: {@code
  * ConfigureBrokers} restarts brokers that report other settings or refuse a dynamic one, and {@code
  * LeaderHandover} restarts the ZooKeeper leader if it is to be removed.
@@ -63,19 +66,24 @@ public final class OutdatedPods {
   private OutdatedPods() {}
 
   /** Returns the reasons of each outdated pod: ZooKeeper servers, controllers, then brokers. */
-  static Map<String, List<Statement>> reasons(RenderedPlan rendered, ExistingObjects observed) {
-    return reasons(rendered, Difference.pods(observed), observed);
+  static Map<String, List<Statement>> reasons(
+      RenderedPlan rendered, ExistingObjects observed, Optional<RestartRequest> request) {
+    return reasons(rendered, Difference.pods(observed), observed, request);
   }
 
   private static Map<String, List<Statement>> reasons(
-      RenderedPlan rendered, Map<String, Pod> pods, ExistingObjects observed) {
+      RenderedPlan rendered,
+      Map<String, Pod> pods,
+      ExistingObjects observed,
+      Optional<RestartRequest> request) {
     Map<String, List<Statement>> reasons = new LinkedHashMap<>();
     for (NodeRole role : NodeRole.values()) {
-      boolean isAfterLoss = role == NodeRole.BROKER && losesMetadata(rendered, pods, observed);
+      boolean isAfterLoss =
+          role == NodeRole.BROKER && losesMetadata(rendered, pods, observed, request);
       for (String name : PodNames.nodes(rendered.plan(), role)) {
         Pod pod = pods.get(name);
         if (pod != null) {
-          List<Statement> own = reasons(rendered, role, pod, observed);
+          List<Statement> own = reasons(rendered, role, pod, observed, request);
           if (isAfterLoss) {
             own.add(ChangeReason.METADATA_LOST.of(quorumNode(rendered)));
           }
@@ -89,7 +97,15 @@ public final class OutdatedPods {
 
   /** Returns the reasons that a pod has by itself. */
   private static List<Statement> reasons(
-      RenderedPlan rendered, NodeRole role, Pod pod, ExistingObjects observed) {
+      RenderedPlan rendered,
+      NodeRole role,
+      Pod pod,
+      ExistingObjects observed,
+      Optional<RestartRequest> request) {
+    if (request.isPresent()) {
+      return new ArrayList<>(
+          request.get().includes(pod) ? List.of(ChangeReason.NAMED_BY_CALLER.of()) : List.of());
+    }
     StatefulSet set = rendered.set(role).orElseThrow();
     Map<String, String> had = pod.getMetadata().getAnnotations();
     Map<String, String> wanted = set.getSpec().getTemplate().getMetadata().getAnnotations();
@@ -128,8 +144,11 @@ public final class OutdatedPods {
    * Returns the names of all outdated pods: ZooKeeper servers, controllers, then brokers, by id.
    */
   public static List<String> of(
-      RenderedPlan rendered, Map<String, Pod> pods, ExistingObjects observed) {
-    return List.copyOf(reasons(rendered, pods, observed).keySet());
+      RenderedPlan rendered,
+      Map<String, Pod> pods,
+      ExistingObjects observed,
+      Optional<RestartRequest> request) {
+    return List.copyOf(reasons(rendered, pods, observed, request).keySet());
   }
 
   /**
@@ -137,10 +156,13 @@ public final class OutdatedPods {
    * restarted in an interrupted deployment.
    */
   public static boolean losesMetadata(
-      RenderedPlan rendered, Map<String, Pod> pods, ExistingObjects observed) {
+      RenderedPlan rendered,
+      Map<String, Pod> pods,
+      ExistingObjects observed,
+      Optional<RestartRequest> request) {
     NodeRole quorum = quorumRole(rendered);
     return rendered.isAloneWithoutVolume(quorum)
-        && (!of(rendered, quorum, pods, observed).isEmpty()
+        && (!of(rendered, quorum, pods, observed, request).isEmpty()
             || StateValues.of(observed.state(rendered.plan().name()))
                 .read(StateField.METADATA_LOST));
   }
@@ -161,11 +183,15 @@ public final class OutdatedPods {
    * @param observed the existing objects of the cluster, with its StatefulSets
    */
   public static List<String> of(
-      RenderedPlan rendered, NodeRole role, Map<String, Pod> pods, ExistingObjects observed) {
+      RenderedPlan rendered,
+      NodeRole role,
+      Map<String, Pod> pods,
+      ExistingObjects observed,
+      Optional<RestartRequest> request) {
     List<String> outdated = new ArrayList<>();
     for (String name : PodNames.nodes(rendered.plan(), role)) {
       Pod pod = pods.get(name);
-      if (pod != null && !reasons(rendered, role, pod, observed).isEmpty()) {
+      if (pod != null && !reasons(rendered, role, pod, observed, request).isEmpty()) {
         outdated.add(name);
       }
     }

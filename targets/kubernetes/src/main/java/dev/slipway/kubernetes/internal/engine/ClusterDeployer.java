@@ -279,6 +279,7 @@ public final class ClusterDeployer {
     if (state.read(StateField.PENDING).isEmpty()) {
       state.write(StateField.REQUESTED, Set.of());
     }
+    state.write(StateField.RESTART, Optional.empty());
     state.write(StateField.FAILURE, Optional.empty());
     state.write(StateField.UNFINISHED, Optional.empty());
   }

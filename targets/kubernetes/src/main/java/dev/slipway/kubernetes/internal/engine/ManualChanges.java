@@ -99,6 +99,17 @@ final class ManualChanges {
         listener(target, tracker));
   }
 
+  /** Returns the decisions of a restart, which asks for no value. */
+  static HandChanges ofRestart(TargetContext target, ProgressTracker tracker, ClusterPlan plan) {
+    SpecifiedValues same = SpecifiedValues.of(plan);
+    return of(
+        () -> Optional.of(same),
+        same,
+        StateValues.NONE,
+        UndoneChanges.NONE,
+        listener(target, tracker));
+  }
+
   /** Returns the listener that reports the changes that stay. */
   static Consumer<HandChanges.Kept> listener(TargetContext target, ProgressTracker tracker) {
     return kept -> target.skipped().add(kept, tracker);

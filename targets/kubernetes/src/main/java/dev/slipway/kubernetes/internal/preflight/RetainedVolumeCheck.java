@@ -61,7 +61,8 @@ public final class RetainedVolumeCheck {
             .anyMatch(pod -> brokers.contains(pod.getMetadata().getName()));
     if (brokersHaveVolumes
         && hasServed
-        && OutdatedPods.losesMetadata(rendered, difference.pods(), difference.observed())) {
+        && OutdatedPods.losesMetadata(
+            rendered, difference.pods(), difference.observed(), difference.request())) {
       String node = OutdatedPods.quorumNode(rendered);
       throw new ApplyException(
           FailureCode.DATA_AT_RISK,

@@ -255,7 +255,7 @@ public final class RollingRestart {
               + access.plan().name()
               + "': these pods run, but are no longer ready: "
               + NameList.of(names.stream().filter(name -> !readiness.serves(name)).toList())
-              + ". They were not restarted, since they have no volume and would lose their data\n  fix: start the other brokers or quorum members that these pods wait for, and deploy again. Deleting controllers or ZooKeeper servers can lose all topics. If you accept the loss of their data, delete these pods instead",
+              + ". They were not restarted, since they have no volume and would lose their data\n  fix: start the other brokers or quorum members that these pods wait for, and repeat the call. Deleting controllers or ZooKeeper servers can lose all topics. If you accept the loss of their data, delete these pods instead",
           List.of());
     }
   }

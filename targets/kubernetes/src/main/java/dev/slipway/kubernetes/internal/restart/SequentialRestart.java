@@ -197,7 +197,7 @@ final class SequentialRestart {
             + ", which can't restart safely: "
             + (Thread.currentThread().isInterrupted() ? "interrupted while " : "")
             + reason
-            + "\n  fix: remove this cause, and deploy again to continue",
+            + "\n  fix: remove this cause, and repeat the call to continue",
         List.of());
   }
 }

@@ -67,6 +67,7 @@ public final class ClusterCall {
     MAINTENANCE,
     RENEWAL,
     REBALANCE,
+    RESTART,
     RECOVERY
   }
 

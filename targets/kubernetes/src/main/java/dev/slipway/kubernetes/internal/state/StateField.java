@@ -87,6 +87,10 @@ public final class StateField<T> {
   public static final StateField<Optional<Unfinished>> UNFINISHED =
       optional("slipway.dev/unfinished", Unfinished::of, Unfinished::words);
 
+  /** The restart without a change that has begun, and isn't finished. */
+  public static final StateField<Optional<RestartRequest>> RESTART =
+      optional("slipway.dev/unfinished-restart", RestartRequest::of, RestartRequest::words);
+
   /** The topics and users that an update has stored, but may not have applied. */
   public static final StateField<PendingUpdate> PENDING =
       new StateField<>("slipway.dev/pending-update", PendingUpdate::of, PendingUpdate::words);

@@ -68,7 +68,7 @@ final class AddReplicas implements DeploymentStep {
 
   /** Returns the topics that get more replicas, in this step or as planned topics. */
   static Set<String> growing(ClusterInspection cluster) {
-    return moreReplicas(cluster).keySet();
+    return cluster.difference().isOnlyRestart() ? Set.of() : moreReplicas(cluster).keySet();
   }
 
   /** Returns the new numbers of replicas of these topics. */

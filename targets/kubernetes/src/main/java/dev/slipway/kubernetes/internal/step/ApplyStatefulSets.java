@@ -98,8 +98,7 @@ final class ApplyStatefulSets implements DeploymentStep {
     RestartPods.replaceIdle(rollout);
     rollout.decommission().awaitTermination(rollout.access(), pods.watch());
     context.tracker().report("apply", "the StatefulSets are applied");
-    pods.readiness()
-        .awaitReadyOrOutdated(PodNames.nodes(rollout.plan()), RestartPods.notAwaited(rollout));
+    RestartPods.awaitOthers(rollout);
     if (rollout.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers()) {
       addControllers(kraft.voters().size(), rollout);
     }

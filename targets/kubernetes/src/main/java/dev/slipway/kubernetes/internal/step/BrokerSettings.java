@@ -38,6 +38,11 @@ record BrokerSettings(
                 .orElse(new BrokerSettings(Map.of(), Map.of(), Map.of())));
   }
 
+  /** Returns the settings for which brokers restart in this call, by broker. */
+  static Map<String, List<Delta>> causingRestarts(ClusterInspection cluster) {
+    return cluster.difference().isOnlyRestart() ? Map.of() : of(cluster).outdated();
+  }
+
   private static BrokerSettings read(ClusterInspection cluster, ClusterAdmin admin) {
     ClusterPlan running = cluster.running().orElseThrow();
     StateStore notes = cluster.annotations();

@@ -27,6 +27,8 @@ final class EarlyUpdate {
     this.isReady = isReady;
     this.rollout = rollout;
     this.shortWait = shortWait(rollout);
+    // A restart without a change has nothing to update.
+    this.isDone = rollout.difference().isOnlyRestart();
   }
 
   /** Returns the limit after which a wait counts as long. */

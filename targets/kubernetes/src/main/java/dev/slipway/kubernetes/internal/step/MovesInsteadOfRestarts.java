@@ -29,7 +29,10 @@ final class MovesInsteadOfRestarts {
                 && !resizesZooKeeper(move, difference)
                 && !repairsOthers(move, difference)
                 && !OutdatedPods.losesMetadata(
-                    difference.rendered(), difference.pods(), difference.observed()))
+                    difference.rendered(),
+                    difference.pods(),
+                    difference.observed(),
+                    difference.request()))
         .flatMap(move -> move.claims().entrySet().stream())
         // Any restart of a node whose claim is deleted completes its move.
         .filter(node ->

@@ -12,6 +12,8 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.state.RestartRequest;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -22,11 +24,13 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Sets the passwords again that a broker has {@linkplain BrokerPasswords lost at its start}, before
  * the next broker restarts. New passwords of users wait for {@link UpdateSecurity}, which also sets
- * their ACLs. A failure is only reported, since that step compares all brokers again.
+ * their ACLs. A failure is only reported, since that step or {@link #repairAll} compares all
+ * brokers again.
  */
 final class PasswordRepair {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -53,6 +57,60 @@ final class PasswordRepair {
     if (!brokers.isEmpty()) {
       security().ifPresent(security -> brokers.forEach(one -> repair(security, one, Set.of())));
     }
+  }
+
+  /** Repairs all brokers, and throws if that fails. */
+  void repairAll() {
+    security()
+        .ifPresent(security -> {
+          UserUpdate users = security.storedUsers(rollout.access());
+          BrokerPasswords passwords = new BrokerPasswords(users);
+          for (BrokerPlan broker : rollout.plan().brokers()) {
+            Set<String> lost = expected(users);
+            lost.removeAll(passwords.presentAt(broker.id()));
+            if (!lost.isEmpty()) {
+              tracker.report("security", restore(security, passwords, broker, lost));
+            }
+          }
+        });
+  }
+
+  /** Returns the users whose passwords no broker has, as after their deletion by hand. */
+  Set<String> absent() {
+    Set<String> absent = new TreeSet<>();
+    security()
+        .ifPresent(security -> {
+          BrokerPasswords passwords = new BrokerPasswords(security.storedUsers(rollout.access()));
+          Set<String> planned = passwords.atRisk();
+          List<Set<String>> present =
+              rollout.plan().brokers().stream()
+                  .filter(broker -> isReady.test(broker.name()))
+                  .flatMap(
+                      broker -> attempt(broker, () -> passwords.presentAt(broker.id())).stream())
+                  .toList();
+          if (!present.isEmpty()) {
+            absent.addAll(planned);
+            present.forEach(absent::removeAll);
+          }
+        });
+    return absent;
+  }
+
+  /** Returns the users whose passwords each broker must have. */
+  private Set<String> expected(UserUpdate users) {
+    Set<String> absent =
+        rollout.difference().isOnlyRestart()
+            ? rollout
+                .annotations()
+                .read(StateField.RESTART)
+                .map(RestartRequest::withoutPassword)
+                .orElse(Set.of())
+            : Set.of();
+    return new BrokerPasswords(users)
+        .atRisk().stream()
+            .filter(user ->
+                (users.wasAccepted(user) && !absent.contains(user)) || user.equals(MutualTls.ADMIN))
+            .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Runs the restart of a broker, and returns when the broker has its passwords again. */
@@ -96,9 +154,7 @@ final class PasswordRepair {
     }
     Set<String> planned = passwords.atRisk();
     Set<String> lost = new TreeSet<>(before);
-    planned.stream()
-        .filter(user -> users.wasAccepted(user) || user.equals(MutualTls.ADMIN))
-        .forEach(lost::add);
+    lost.addAll(expected(users));
     lost.removeAll(present.get());
     List<String> others = lost.stream().filter(user -> !planned.contains(user)).toList();
     if (!others.isEmpty()) {

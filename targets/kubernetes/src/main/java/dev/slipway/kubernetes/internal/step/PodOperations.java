@@ -74,6 +74,7 @@ public record PodOperations(
                 rollout.access(),
                 new PlannedSettings(rollout.difference().rendered()),
                 broker -> requireVersion(broker, rollout),
+                rollout.difference().isOnlyRestart(),
                 ControllerRemoval.of(rollout.difference()),
                 ReplicationThrottle.of(context.target()),
                 context.listeners(),
@@ -128,12 +129,14 @@ public record PodOperations(
 
   /** Returns the names of the pods that have to restart. */
   List<String> outdated() {
-    return OutdatedPods.of(difference.rendered(), watch.pods(), difference.observed());
+    return OutdatedPods.of(
+        difference.rendered(), watch.pods(), difference.observed(), difference.request());
   }
 
   /** Returns the names of the pods of a role that have to restart. */
   List<String> outdated(NodeRole role) {
-    return OutdatedPods.of(difference.rendered(), role, watch.pods(), difference.observed());
+    return OutdatedPods.of(
+        difference.rendered(), role, watch.pods(), difference.observed(), difference.request());
   }
 
   @Override

@@ -46,12 +46,14 @@ import java.util.function.Consumer;
  * </ul>
  *
  * @param versionCheck runs before the restart of a broker, and throws if the new image is wrong
+ * @param isOnlyRestart whether topics keep their replicas, and brokers their dynamic settings
  * @param onDelay runs repeatedly while a node may not restart
  */
 record PreRestartActions(
     KubernetesAccess access,
     PlannedSettings settings,
     Consumer<BrokerPlan> versionCheck,
+    boolean isOnlyRestart,
     ControllerRemoval controllers,
     ReplicationThrottle throttle,
     ListenerUpdater listeners,
@@ -144,14 +146,18 @@ record PreRestartActions(
         .until(
             Duration.ofMillis(200),
             () -> admin.whyNotComplete(access.plan().brokers().size()).isEmpty());
-    tracker.whenBrokersRespond(
-        "restart",
-        () -> {
-          new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
-          new DynamicBrokerConfigs(access.plan(), admin, tracker)
-              .prepareRestarts(settings, throttle.annotations());
-          return true;
-        });
+    if (isOnlyRestart) {
+      keepDefaults(admin);
+    } else {
+      tracker.whenBrokersRespond(
+          "restart",
+          () -> {
+            new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
+            new DynamicBrokerConfigs(access.plan(), admin, tracker)
+                .prepareRestarts(settings, throttle.annotations());
+            return true;
+          });
+    }
     if (singleReplicas) {
       new TemporaryReplicas(admin.replicas(), throttle, tracker).add(access.plan().brokerIds());
     }
@@ -181,7 +187,7 @@ record PreRestartActions(
               + access.plan().name()
               + "': replicas and dynamic settings can't be prepared for the restart of a broker: "
               + e.getMessage()
-              + "\n  fix: deploy again to continue",
+              + "\n  fix: repeat the call to continue",
           List.of(),
           e);
     }

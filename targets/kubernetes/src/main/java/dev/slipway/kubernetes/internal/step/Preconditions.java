@@ -91,7 +91,7 @@ public final class Preconditions {
    * Checks that the specification that was deployed last can be read. The order of changes depends
    * on it, and whether they are possible.
    */
-  private void requireKnown(Difference difference) {
+  void requireKnown(Difference difference) {
     difference
         .observed()
         .state(planner.spec().name())

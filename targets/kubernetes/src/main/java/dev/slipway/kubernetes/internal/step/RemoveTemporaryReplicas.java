@@ -69,7 +69,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
     }
     RestartLosses restarts =
         new RestartLosses(
-            cluster.difference().restarting(BrokerSettings.of(cluster).outdated().keySet()),
+            cluster.difference().restarting(BrokerSettings.causingRestarts(cluster).keySet()),
             List.of(),
             cluster.stage().remaining(false));
     return brokers.nodes().stream().map(NodePlan::name).anyMatch(restarts::restarts);

@@ -34,7 +34,7 @@ record RestartLosses(Difference difference, List<ChangeStep> steps, List<Stage> 
       risks.add(ChangeRisk.ofChanges(RiskCode.RECORDS_LOST_BY_RESTART, ofBrokers()));
     }
     if (OutdatedPods.losesMetadata(
-        difference.rendered(), difference.pods(), difference.observed())) {
+        difference.rendered(), difference.pods(), difference.observed(), difference.request())) {
       String node = OutdatedPods.quorumNode(difference.rendered());
       List<ChangeItem> all = restarts(role -> true);
       risks.add(ChangeRisk.ofChanges(RiskCode.LOST_METADATA, all, node));

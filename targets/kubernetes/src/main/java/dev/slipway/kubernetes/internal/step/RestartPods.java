@@ -101,7 +101,7 @@ final class RestartPods implements DeploymentStep {
 
   @Override
   public Work inspect(ClusterInspection cluster) {
-    Map<String, List<Delta>> reported = BrokerSettings.of(cluster).outdated();
+    Map<String, List<Delta>> reported = BrokerSettings.causingRestarts(cluster);
     Difference difference = cluster.difference().restarting(reported.keySet());
     // Only the comparison with Kafka shows the brokers that restart for a changed setting.
     TerminatingClaimCheck.check(difference, cluster.context().planner());
@@ -272,6 +272,14 @@ final class RestartPods implements DeploymentStep {
     rollout.context().tracker().beginStep(Kind.RESTART);
   }
 
+  /** Waits for the pods that have to be ready before the first restart. */
+  static void awaitOthers(Rollout rollout) {
+    rollout
+        .pods()
+        .readiness()
+        .awaitReadyOrOutdated(PodNames.nodes(rollout.plan()), notAwaited(rollout));
+  }
+
   /** Replaces the outdated pods that don't serve, unless the change has an order of its own. */
   static void replaceIdle(Rollout rollout) {
     if (!hasOwnOrder(rollout)) {
@@ -289,7 +297,7 @@ final class RestartPods implements DeploymentStep {
    * Returns the pods that needn't be ready before the first restart. Brokers may be waiting for the
    * repair of their quorum.
    */
-  static List<String> notAwaited(Rollout rollout) {
+  private static List<String> notAwaited(Rollout rollout) {
     ClusterPlan plan = rollout.plan();
     List<String> pods = new ArrayList<>(rollout.pods().outdated());
     List<String> brokers = PodNames.nodes(plan, NodeRole.BROKER);
@@ -316,7 +324,8 @@ final class RestartPods implements DeploymentStep {
                 && Optional.ofNullable(rollout.pods().watch().pods().get(broker))
                     .filter(pod -> PodHealth.restarts(pod) > 0)
                     .isPresent();
-    if (outdated.stream().allMatch(rollout.pods().readiness()::serves)
+    if (!rollout.difference().isOnlyRestart()
+        && outdated.stream().allMatch(rollout.pods().readiness()::serves)
         && PodNames.nodes(rollout.plan(), NodeRole.BROKER).stream().anyMatch(isCompared)) {
       rollout
           .context()
@@ -360,7 +369,8 @@ final class RestartPods implements DeploymentStep {
     return OutdatedPods.losesMetadata(
         rollout.difference().rendered(),
         rollout.pods().watch().pods(),
-        rollout.difference().observed());
+        rollout.difference().observed(),
+        rollout.difference().request());
   }
 
   /**

@@ -284,14 +284,28 @@ public final class SecurityUpdater {
               plan.cluster().name(), plan.cluster().brokers().size(), admin, tracker);
           reload(former, access, admin);
           new CertificateReloader(plan, access, admin).deleteStoredPaths();
-          AcceptedPasswords users = beginChange(access);
-          admin.ensureUsers(annotations.admission().restrict(users), tracker.left());
-          annotations.write(StateField.PASSWORDS, users.recordedWith(scope::hasPrincipal));
+          ensureUsers(access, admin);
           registerTemporaryListeners(access, admin);
           return true;
         });
     forgetPrincipals();
     tracker.report("security", "all brokers have their certificates and users");
+  }
+
+  /** Sets the stored ACLs, passwords and quotas again, after the loss of the metadata. */
+  void restoreUsers(KubernetesAccess access) {
+    withBrokers(
+        access,
+        admin -> {
+          ensureUsers(access, admin);
+          return true;
+        });
+  }
+
+  private void ensureUsers(KubernetesAccess access, ClusterAdmin admin) {
+    AcceptedPasswords users = beginChange(access);
+    admin.ensureUsers(annotations.admission().restrict(users), tracker.left());
+    annotations.write(StateField.PASSWORDS, users.recordedWith(scope::hasPrincipal));
   }
 
   /**

@@ -37,6 +37,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -56,9 +57,21 @@ class OutdatedPodsTest {
    */
   @Test
   void includesControllersWithoutVolumesWhenBrokersAreAdded() {
-    assertThat(OutdatedPods.of(render(3, 3), NodeRole.CONTROLLER, pods(render(3, 1)), NO_OBJECTS))
+    assertThat(
+            OutdatedPods.of(
+                render(3, 3),
+                NodeRole.CONTROLLER,
+                pods(render(3, 1)),
+                NO_OBJECTS,
+                Optional.empty()))
         .hasSize(3);
-    assertThat(OutdatedPods.of(render(1, 3), NodeRole.CONTROLLER, pods(render(1, 1)), NO_OBJECTS))
+    assertThat(
+            OutdatedPods.of(
+                render(1, 3),
+                NodeRole.CONTROLLER,
+                pods(render(1, 1)),
+                NO_OBJECTS,
+                Optional.empty()))
         .isEmpty();
   }
 
@@ -81,9 +94,10 @@ class OutdatedPodsTest {
                     .endSpec()
                     .build()));
 
-    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, existing))
+    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, existing, Optional.empty()))
         .containsExactly("orders-controller-0", "orders-controller-2");
-    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, NO_OBJECTS)).isEmpty();
+    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, NO_OBJECTS, Optional.empty()))
+        .isEmpty();
   }
 
   @Test
@@ -118,7 +132,7 @@ class OutdatedPodsTest {
                         .build())
                 .toList());
 
-    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, claims))
+    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, claims, Optional.empty()))
         .containsExactly("orders-controller-1");
   }
 

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -211,11 +212,12 @@ public final class TestClusters {
         changes,
         Scaling.of(rendered, observed, PROVIDERS),
         new ArrayList<>(),
-        OutdatedPods.reasons(rendered, observed),
+        OutdatedPods.reasons(rendered, observed, Optional.empty()),
         MetadataPatches.none(),
         false,
         Set.of(),
-        VolumeMoves.of(rendered, observed, () -> classes));
+        VolumeMoves.of(rendered, observed, () -> classes),
+        Optional.empty());
   }
 
   /** Returns the code and the message with which a check refuses; empty if it passes. */

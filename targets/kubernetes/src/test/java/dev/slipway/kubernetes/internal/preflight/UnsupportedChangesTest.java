@@ -122,7 +122,8 @@ class UnsupportedChangesTest {
                 all.metadata(),
                 false,
                 Set.of(),
-                VolumeMoves.NONE),
+                VolumeMoves.NONE,
+                Optional.empty()),
             next,
             Optional::empty));
   }

@@ -140,6 +140,14 @@ class StateFieldTest {
             "removed-certificates",
             "ann/1/1800000000",
             Set.of(new RemovedCertificate("ann", 1, Instant.ofEpochSecond(1_800_000_000)))),
+        // That build ignores this field.
+        stored(
+            StateField.RESTART,
+            "unfinished-restart",
+            "pod:a-0=7f-01 pod:a-1= time:7 user:Ann+Lee",
+            Optional.of(
+                new RestartRequest(
+                    Map.of("a-0", "7f-01", "a-1", ""), 7, Set.of("Ann Lee"), Optional.empty()))),
         stored(StateField.GIVEN_UP_CLAIM, "given-up-claim", "7f-01", Set.of("7f-01")),
         stored(
             StateField.FEATURES,
