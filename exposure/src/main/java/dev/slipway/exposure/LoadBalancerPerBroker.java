@@ -112,6 +112,13 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   @JsonProperty("bootstrap")
   private final Optional<String> bootstrap;
 
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  @JsonProperty("withBootstrap")
+  private final boolean withBootstrap;
+
+  @JsonProperty("bootstrapAddress")
+  private final Optional<String> bootstrapAddress;
+
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   @JsonProperty("bootstrapAnnotations")
   private final Map<String, String> bootstrapAnnotations;
@@ -136,6 +143,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
     this.brokerAnnotations =
         ExposureValidation.normalized(draft.brokerAnnotations, TextFormat.FREE_TEXT);
     this.bootstrap = draft.bootstrap.map(TextFormat.HOST::normalize);
+    this.withBootstrap = draft.withBootstrap;
+    this.bootstrapAddress = draft.bootstrapAddress.map(TextFormat.IP_ADDRESS::normalize);
     this.bootstrapAnnotations =
         ExposureValidation.normalized(draft.bootstrapAnnotations, TextFormat.FREE_TEXT);
     requireNames();
@@ -174,16 +183,20 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
                 + "\n  fix: call hostTemplate(...) or hosts(...) before brokerAnnotation(...)");
       }
     });
-    if (bootstrap.isEmpty() && !bootstrapAnnotations.isEmpty()) {
+    if (!hasBootstrap() && !bootstrapAnnotations.isEmpty()) {
       throw new IllegalStateException(
           "bootstrapAnnotation "
               + String.join(", ", bootstrapAnnotations.keySet())
               + " needs a bootstrap load balancer."
-              + "\n  fix: call bootstrap(...) before bootstrapAnnotation(...)");
+              + "\n  fix: call withBootstrap() or bootstrap(...) before bootstrapAnnotation(...)");
     }
-    if (bootstrap.isPresent() && from.isPresent()) {
+    if (hasBootstrap() && from.isPresent()) {
       ExposureValidation.requirePort("port of the bootstrap load balancer", from.getAsInt() - 1);
     }
+  }
+
+  private boolean hasBootstrap() {
+    return withBootstrap || bootstrap.isPresent() || bootstrapAddress.isPresent();
   }
 
   private LoadBalancerPerBroker with(Consumer<Draft> change) {
@@ -289,6 +302,37 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * stays the same when brokers are added or removed. It has the port of {@link #port}, or else the
    * one below that of broker 0. If unspecified, clients bootstrap from the brokers' addresses.
    *
+   * <p>It has the source ranges, the class, the traffic policy and each {@link #annotation} of the
+   * brokers' load balancers, but no {@link #brokerAnnotation}. A deployment waits for its address,
+   * and adds it to the certificates. An embedded cluster has no such address.
+   */
+  public LoadBalancerPerBroker withBootstrap() {
+    return with(draft -> draft.withBootstrap = true);
+  }
+
+  /**
+   * Adds a {@linkplain #withBootstrap bootstrap load balancer} that requests an IP address, as
+   * {@link #addresses} does for the brokers. If unspecified, it has the address that the brokers
+   * share, or any.
+   *
+   * @throws IllegalStateException if it is already set
+   */
+  public LoadBalancerPerBroker bootstrapAddress(String address) {
+    bootstrapAddress.ifPresent(before -> {
+      throw new IllegalStateException(
+          "bootstrapAddress is set twice, to "
+              + before
+              + " and to "
+              + address
+              + ". Set it only once.");
+    });
+    return with(draft -> draft.bootstrapAddress = Optional.of(address));
+  }
+
+  /**
+   * Adds a {@linkplain #withBootstrap bootstrap load balancer} that clients reach by a DNS name. If
+   * unspecified, no bootstrap load balancer has a name.
+   *
    * @param host the DNS name that leads to this load balancer
    * @throws IllegalStateException if it is already set
    */
@@ -301,8 +345,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /**
-   * Adds an annotation to the Service of the {@linkplain #bootstrap bootstrap load balancer} only.
-   * It replaces an {@link #annotation} with the same key.
+   * Adds an annotation to the Service of the {@linkplain #withBootstrap bootstrap load balancer}
+   * only. It replaces an {@link #annotation} with the same key.
    *
    * @throws IllegalStateException if it is already set, or there is no such load balancer
    */
@@ -477,6 +521,11 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
     return broker < addresses.size() ? Optional.of(addresses.get(broker)) : Optional.empty();
   }
 
+  /** Returns the address that {@link #bootstrapAddress(String)} has set. */
+  @Format(TextFormat.IP_ADDRESS) public Optional<String> bootstrapAddress() {
+    return bootstrapAddress;
+  }
+
   /** Returns the method by which the brokers share one address, if one is set. */
   public Optional<AddressSharing> sharing() {
     return sharing;
@@ -501,9 +550,13 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
 
   @Override
   public ExposureNeeds.LoadBalancerOfOwn needs() {
-    return port.isPresent()
-        ? new ExposureNeeds.LoadBalancerOfOwn(port, 0, !withoutNodePorts, host, bootstrap)
-        : new ExposureNeeds.LoadBalancerOfOwn(from, 1, !withoutNodePorts, host, bootstrap);
+    return new ExposureNeeds.LoadBalancerOfOwn(
+        port.isPresent() ? port : from,
+        port.isPresent() ? 0 : 1,
+        !withoutNodePorts,
+        host,
+        bootstrap,
+        hasBootstrap() && bootstrap.isEmpty());
   }
 
   @Override
@@ -530,6 +583,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
         host,
         brokerAnnotations,
         bootstrap,
+        withBootstrap,
+        bootstrapAddress,
         bootstrapAnnotations,
         openToAll);
   }
@@ -544,6 +599,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
         .words(host.map(HostOptions::describe))
         .entries("brokerAnnotation", brokerAnnotations)
         .words(bootstrap.map(name -> "bootstrap(" + name + ")"))
+        .words(withBootstrap ? Optional.of("withBootstrap()") : Optional.empty())
+        .words(bootstrapAddress.map(address -> "bootstrapAddress(" + address + ")"))
         .entries("bootstrapAnnotation", bootstrapAnnotations);
     words.words(loadBalancerClass.map(name -> "loadBalancerClass(" + name + ")"));
     sourceRanges.forEach(range -> words.words(Optional.of("sourceRange(" + range + ")")));
@@ -597,6 +654,12 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
     @JsonProperty("bootstrap")
     private Optional<String> bootstrap = Optional.empty();
 
+    @JsonProperty("withBootstrap")
+    private boolean withBootstrap;
+
+    @JsonProperty("bootstrapAddress")
+    private Optional<String> bootstrapAddress = Optional.empty();
+
     @JsonProperty("bootstrapAnnotations")
     private Map<String, String> bootstrapAnnotations = Map.of();
 
@@ -619,6 +682,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
       host = value.host;
       brokerAnnotations = value.brokerAnnotations;
       bootstrap = value.bootstrap;
+      withBootstrap = value.withBootstrap;
+      bootstrapAddress = value.bootstrapAddress;
       bootstrapAnnotations = value.bootstrapAnnotations;
     }
   }

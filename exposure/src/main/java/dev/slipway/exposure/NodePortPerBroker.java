@@ -52,9 +52,10 @@ public final class NodePortPerBroker implements ExposureSpec {
   public static final String KIND = "node-port-per-broker";
 
   private static final String FIRST = "first node port";
+  private static final String BOOTSTRAP = "bootstrap port";
 
   static final NodePortPerBroker UNSPECIFIED =
-      new NodePortPerBroker(OptionalInt.empty(), Optional.empty());
+      new NodePortPerBroker(OptionalInt.empty(), Optional.empty(), OptionalInt.empty());
 
   @JsonProperty("from")
   private final OptionalInt from;
@@ -62,12 +63,19 @@ public final class NodePortPerBroker implements ExposureSpec {
   @JsonProperty("host")
   private final Optional<HostSource> host;
 
+  @JsonProperty("bootstrapPort")
+  private final OptionalInt bootstrapPort;
+
   @JsonCreator
   private NodePortPerBroker(
-      @JsonProperty("from") OptionalInt from, @JsonProperty("host") Optional<HostSource> host) {
+      @JsonProperty("from") OptionalInt from,
+      @JsonProperty("host") Optional<HostSource> host,
+      @JsonProperty("bootstrapPort") OptionalInt bootstrapPort) {
+    bootstrapPort.ifPresent(port -> ExposureValidation.requirePort(BOOTSTRAP, port));
     from.ifPresent(port -> ExposureValidation.requirePort(FIRST, port));
     this.from = from;
     this.host = host;
+    this.bootstrapPort = bootstrapPort;
   }
 
   /**
@@ -88,7 +96,23 @@ public final class NodePortPerBroker implements ExposureSpec {
               + port
               + ". Set it only once.");
     }
-    return new NodePortPerBroker(OptionalInt.of(port), host);
+    return new NodePortPerBroker(OptionalInt.of(port), host, bootstrapPort);
+  }
+
+  /**
+   * Adds a NodePort that leads to any ready broker, so that the bootstrap port of clients stays the
+   * same when brokers are added or removed. If unspecified, clients bootstrap from the brokers'
+   * addresses.
+   *
+   * <p>Clients use it at any host that a broker advertises. A port below that of {@link #from}
+   * stays free when brokers are added. An embedded cluster doesn't open it.
+   *
+   * @throws IllegalArgumentException if {@code port} is not a valid port
+   * @throws IllegalStateException if it is already set
+   */
+  public NodePortPerBroker bootstrapPort(int port) {
+    ExposureValidation.requireUnset(BOOTSTRAP, port, bootstrapPort);
+    return new NodePortPerBroker(from, host, OptionalInt.of(port));
   }
 
   /**
@@ -142,7 +166,7 @@ public final class NodePortPerBroker implements ExposureSpec {
               + HostOptions.describe(source)
               + ". Call only one of host(...), hosts(...), hostTemplate(...) and prefer(...), and only once.");
     });
-    return new NodePortPerBroker(from, Optional.of(source));
+    return new NodePortPerBroker(from, Optional.of(source), bootstrapPort);
   }
 
   @Override
@@ -153,19 +177,22 @@ public final class NodePortPerBroker implements ExposureSpec {
   @Override
   public ExposureNeeds.PortOnEveryMachine needs() {
     return new ExposureNeeds.PortOnEveryMachine(
-        from, host.orElseGet(() -> new HostSource.OfNodes(NodeAddressType.EXTERNAL_DNS)));
+        from,
+        host.orElseGet(() -> new HostSource.OfNodes(NodeAddressType.EXTERNAL_DNS)),
+        bootstrapPort);
   }
 
   @Override
   public boolean equals(Object other) {
     return other instanceof NodePortPerBroker that
         && from.equals(that.from)
-        && host.equals(that.host);
+        && host.equals(that.host)
+        && bootstrapPort.equals(that.bootstrapPort);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(from, host);
+    return Objects.hash(from, host, bootstrapPort);
   }
 
   /** Returns the kind and its options in the syntax of Java. */
@@ -174,6 +201,7 @@ public final class NodePortPerBroker implements ExposureSpec {
     return ExposureValidation.words(KIND)
         .number("from", from)
         .words(host.map(HostOptions::describe))
+        .number("bootstrapPort", bootstrapPort)
         .toString();
   }
 }

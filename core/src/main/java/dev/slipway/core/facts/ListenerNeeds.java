@@ -124,6 +124,7 @@ public record ListenerNeeds(
   public SortedSet<Integer> namedNodePorts() {
     SortedSet<Integer> named = new TreeSet<>();
     needs.forEach(one -> named.addAll(one.namedNodePorts(brokers)));
+    needs.forEach(one -> one.bootstrapNodePort().ifPresent(port -> named.add(port)));
     entrances.values().forEach(one -> named.addAll(one.namedNodePorts(brokers)));
     return named;
   }

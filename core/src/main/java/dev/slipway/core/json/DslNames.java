@@ -14,7 +14,8 @@ final class DslNames {
   private static final Set<String> SAME =
       Set.of(
           """
-          addresses admin agent allowAnonymous allowUnlistedUsers antiAffinity authentication bootstrap brokers ca
+          addresses admin agent allowAnonymous allowUnlistedUsers antiAffinity authentication bootstrap
+          bootstrapAddress bootstrapPort brokers ca
           caGeneration certificate chroot clientCa clientPort clusterIssuer controllers
           controllerUser cpu cpuLimit deleteOtherUsers environment firstId from gracePeriod groupId
           heap image interBrokerUser internalPort interval issuer jmx localProxyMode memory
@@ -95,6 +96,7 @@ final class DslNames {
           viaGateway              route: TLS_ROUTE
           viaIngress              route: INGRESS
           viaOpenShiftRouter      route: OPENSHIFT_ROUTE
+          withBootstrap           withBootstrap: true
           withoutNodePorts        withoutNodePorts: true
           withoutPreflight        skipsPreflight: true
           write                   acls: [{resource: TOPIC, name: $1, allows: [WRITE]}]

@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.slipway.core.internal.text.InvalidValueException;
@@ -84,11 +85,21 @@ public sealed interface ExposureNeeds {
   }
 
   /**
-   * Returns the host name of an additional Service that leads to all brokers. It is empty if
-   * clients bootstrap from the addresses of the brokers.
+   * Checks whether an additional Service leads to all brokers. Without one, clients bootstrap from
+   * the addresses of the brokers.
    */
+  default boolean hasBootstrapService() {
+    return bootstrapHost().isPresent() || bootstrapNodePort().isPresent();
+  }
+
+  /** Returns the host name of the bootstrap Service, if one is specified. */
   default Optional<String> bootstrapHost() {
     return Optional.empty();
+  }
+
+  /** Returns the NodePort of the bootstrap Service, if one is requested by number. */
+  default OptionalInt bootstrapNodePort() {
+    return OptionalInt.empty();
   }
 
   /**
@@ -117,7 +128,8 @@ public sealed interface ExposureNeeds {
   }
 
   /**
-   * Returns the NodePorts that are requested by number. It is empty if the API server chooses them.
+   * Returns the brokers' NodePorts that are requested by number. It is empty if the API server
+   * chooses them.
    */
   default SortedSet<Integer> namedNodePorts(int brokers) {
     return Collections.emptySortedSet();
@@ -243,11 +255,19 @@ public sealed interface ExposureNeeds {
    * @param firstPort the port that clients connect to for broker 0; broker {@code i} gets {@code
    *     firstPort + i}. If unspecified, the target chooses.
    * @param host the source of the advertised host
+   * @param bootstrapNodePort a further NodePort for all brokers. If unspecified, there is none.
    */
-  record PortOnEveryMachine(OptionalInt firstPort, HostSource host) implements ExposureNeeds {
+  record PortOnEveryMachine(OptionalInt firstPort, HostSource host, OptionalInt bootstrapNodePort)
+      implements ExposureNeeds {
     /** Rejects a port outside 1-65535. */
     public PortOnEveryMachine {
       firstPort.ifPresent(port -> Require.port("first port of the exposure", port));
+      bootstrapNodePort.ifPresent(port -> Require.port("bootstrap port", port));
+    }
+
+    /** Creates the requirements of NodePorts without a bootstrap Service. */
+    public PortOnEveryMachine(OptionalInt firstPort, HostSource host) {
+      this(firstPort, host, OptionalInt.empty());
     }
 
     @Override
@@ -269,7 +289,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public int nodePorts(int brokers) {
-      return brokers;
+      return brokers + (hasBootstrapService() ? 1 : 0);
     }
 
     @Override
@@ -489,14 +509,17 @@ public sealed interface ExposureNeeds {
    * @param host the source of the DNS names that lead to the load balancers, which brokers
    *     advertise from their start. If unspecified, they advertise the assigned addresses.
    * @param bootstrap the DNS name of a further load balancer for all brokers. If unspecified, there
-   *     is none.
+   *     is none with a name.
+   * @param unnamedBootstrap whether there is such a load balancer without a DNS name, whose clients
+   *     use its assigned address
    */
   record LoadBalancerOfOwn(
       OptionalInt firstPort,
       int step,
       boolean withNodePorts,
       Optional<HostSource> host,
-      @Format(TextFormat.HOST) Optional<String> bootstrap)
+      @Format(TextFormat.HOST) Optional<String> bootstrap,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unnamedBootstrap)
       implements ExposureNeeds {
     /** Rejects a port outside 1-65535, and a step that is neither 0 nor 1. */
     public LoadBalancerOfOwn {
@@ -506,9 +529,21 @@ public sealed interface ExposureNeeds {
       }
 
       bootstrap = bootstrap.map(TextFormat.HOST::normalize);
-      if (bootstrap.isPresent() && firstPort.isPresent()) {
+      if ((bootstrap.isPresent() || unnamedBootstrap) && firstPort.isPresent()) {
         Require.port("port of the bootstrap load balancer", firstPort.getAsInt() - step);
       }
+    }
+
+    /**
+     * Creates the requirements of load balancers whose bootstrap load balancer, if any, has a name.
+     */
+    public LoadBalancerOfOwn(
+        OptionalInt firstPort,
+        int step,
+        boolean withNodePorts,
+        Optional<HostSource> host,
+        Optional<String> bootstrap) {
+      this(firstPort, step, withNodePorts, host, bootstrap, false);
     }
 
     /** Creates the requirements of load balancers without DNS names. */
@@ -519,6 +554,11 @@ public sealed interface ExposureNeeds {
     @Override
     public Optional<HostSource> hostSource() {
       return host;
+    }
+
+    @Override
+    public boolean hasBootstrapService() {
+      return bootstrap.isPresent() || unnamedBootstrap;
     }
 
     @Override
@@ -535,7 +575,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public int nodePorts(int brokers) {
-      return withNodePorts ? brokers + (bootstrap.isPresent() ? 1 : 0) : 0;
+      return withNodePorts ? brokers + (hasBootstrapService() ? 1 : 0) : 0;
     }
 
     @Override

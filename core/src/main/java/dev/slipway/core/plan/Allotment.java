@@ -38,7 +38,7 @@ public record Allotment(ExposureNeeds needs, List<Share> shares, Optional<Bootst
    * The allocation for the first connection of clients, which may reach any broker.
    *
    * @param service the name of the Service
-   * @param address the address that clients connect to
+   * @param address the address that clients connect to; its host is empty until it is assigned
    */
   public record Bootstrap(String service, Endpoint address) {}
 }

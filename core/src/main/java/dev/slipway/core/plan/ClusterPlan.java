@@ -290,11 +290,15 @@ public record ClusterPlan(
         && !advertises(AddressSource.OWN_MACHINE);
   }
 
-  /** Returns whether some advertised addresses become known only after the brokers have started. */
+  /**
+   * Returns whether some advertised or bootstrap addresses become known only after the brokers have
+   * started.
+   */
   public boolean awaitsAddresses() {
     return brokers.stream()
-        .flatMap(broker -> broker.listeners().stream())
-        .anyMatch(listener -> listener.advertised().comesLater());
+            .flatMap(broker -> broker.listeners().stream())
+            .anyMatch(listener -> listener.advertised().comesLater())
+        || !lateServices().isEmpty();
   }
 
   /**
@@ -311,13 +315,18 @@ public record ClusterPlan(
         .anyMatch(listener -> listener.advertised().source() == source);
   }
 
-  /** Returns the Services whose addresses brokers advertise as soon as they are known. */
+  /**
+   * Returns the Services of brokers and the bootstrap Services whose addresses are yet to be
+   * assigned.
+   */
   public List<String> lateServices() {
-    return brokers.stream()
-        .flatMap(broker -> broker.listeners().stream())
-        .map(ListenerEndpoints::advertised)
-        .filter(Advertised::comesLater)
-        .flatMap(late -> late.awaitedService().stream())
+    return Stream.concat(
+            brokers.stream()
+                .flatMap(broker -> broker.listeners().stream())
+                .map(ListenerEndpoints::advertised)
+                .filter(Advertised::comesLater)
+                .flatMap(late -> late.awaitedService().stream()),
+            listeners.stream().flatMap(listener -> listener.awaitedBootstrapService().stream()))
         .toList();
   }
 

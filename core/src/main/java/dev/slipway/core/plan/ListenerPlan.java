@@ -3,6 +3,7 @@ package dev.slipway.core.plan;
 import dev.slipway.core.model.ExposureSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ public record ListenerPlan(
     Optional<ExposureSpec> exposure,
     Optional<Allotment> allotment,
     ListenerSecurity security) {
+  /** The number of brokers at whose hosts clients get a bootstrap NodePort. */
+  private static final int MAX_BOOTSTRAP_HOSTS = 3;
+
   /** Returns the names of the Services that expose the listener. */
   public List<String> services() {
     return allotment.stream()
@@ -37,9 +41,46 @@ public record ListenerPlan(
         .toList();
   }
 
-  /** Returns the address that leads to all brokers; empty if the exposure has none. */
+  /**
+   * Returns the address that leads to all brokers; empty if the exposure has none, or it isn't
+   * assigned yet.
+   */
   public Optional<Endpoint> bootstrapAddress() {
-    return allotment.flatMap(Allotment::bootstrap).map(Allotment.Bootstrap::address);
+    return allotment
+        .flatMap(Allotment::bootstrap)
+        .map(Allotment.Bootstrap::address)
+        .filter(address -> !address.host().isEmpty());
+  }
+
+  /**
+   * Returns the {@linkplain #bootstrapAddress bootstrap address} and its alternatives. A NodePort
+   * is listed with the hosts of the first three brokers, so that clients can start while a
+   * Kubernetes node is down.
+   */
+  public List<Endpoint> bootstrapAddresses() {
+    return Stream.concat(
+            bootstrapAddress().stream(), allotment.stream().flatMap(ListenerPlan::atHostsOfBrokers))
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<Endpoint> atHostsOfBrokers(Allotment given) {
+    OptionalInt port = given.needs().bootstrapNodePort();
+    return given.shares().stream()
+        .limit(port.isPresent() ? MAX_BOOTSTRAP_HOSTS : 0)
+        .map(Allotment.Share::advertised)
+        // The host of a mapped port has no other NodePorts.
+        .filter(advertised -> advertised.source() != AddressSource.MAPPED_PORT)
+        .flatMap(advertised -> advertised.hostWhenKnown().stream())
+        .map(host -> new Endpoint(host, port.orElseThrow()));
+  }
+
+  /** Returns the bootstrap Service if its address isn't assigned yet. */
+  public Optional<String> awaitedBootstrapService() {
+    return allotment
+        .flatMap(Allotment::bootstrap)
+        .filter(any -> bootstrapAddress().isEmpty())
+        .map(Allotment.Bootstrap::service);
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Renders a Service of type LoadBalancer for each broker. */
+/** Renders a Service of type LoadBalancer for each broker, and the bootstrap Service. */
 public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancerPerBroker> {
   /**
    * The annotation of {@link AddressSharing#METALLB} before MetalLB 0.14.9. Later versions read it
@@ -44,15 +44,16 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
     PodServices pods = PodServices.of(listener, context);
     List<HasMetadata> services =
         services(pods, context.plan().brokers().get(0).id(), listener.name(), exposure, context);
-    // The requested addresses are those of the brokers, unless all Services share one.
-    Optional<String> address = exposure.sharing().flatMap(by -> exposure.address(0));
+    Optional<String> address =
+        exposure.bootstrapAddress().or(() -> exposure.sharing().flatMap(by -> exposure.address(0)));
     listener
         .allotment()
         .flatMap(Allotment::bootstrap)
         .ifPresent(bootstrap ->
             services.add(
                 options(
-                    pods.bootstrap(PodServices.LOAD_BALANCER, bootstrap),
+                    pods.bootstrap(
+                        PodServices.LOAD_BALANCER, bootstrap.service(), bootstrap.address().port()),
                     exposure.annotationsOfBootstrap(),
                     address,
                     exposure,

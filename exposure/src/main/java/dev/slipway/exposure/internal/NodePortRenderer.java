@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.exposure.Exposures;
@@ -7,9 +8,12 @@ import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.ExposureRenderer;
 import dev.slipway.kubernetes.spi.RenderContext;
+import io.fabric8.kubernetes.api.model.Service;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Renders a Service of type NodePort for each broker. */
+/** Renders a Service of type NodePort for each broker, and the bootstrap Service. */
 public final class NodePortRenderer implements ExposureRenderer<NodePortPerBroker> {
 
   @Override
@@ -25,7 +29,19 @@ public final class NodePortRenderer implements ExposureRenderer<NodePortPerBroke
   @Override
   public Contribution contribute(
       NodePortPerBroker exposure, ListenerPlan listener, RenderContext context) {
-    return PodServices.of(listener, context).forEach(PodServices.NODE_PORT);
+    PodServices services = PodServices.of(listener, context);
+    Allotment given = listener.allotment().orElseThrow();
+    Optional<Service> bootstrap =
+        given
+            .bootstrap()
+            .map(planned ->
+                services.bootstrap(
+                    PodServices.NODE_PORT,
+                    planned.service(),
+                    given.needs().bootstrapNodePort().orElseThrow()));
+    return Contribution.of(
+        Stream.concat(
+            bootstrap.stream(), services.forEach(PodServices.NODE_PORT).objects().stream()));
   }
 
   @Override

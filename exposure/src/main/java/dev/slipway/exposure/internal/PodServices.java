@@ -101,14 +101,13 @@ final class PodServices {
         begin(type, first).withExternalTrafficPolicy("Local").addToSelector(context.selector(of)));
   }
 
-  /** Renders the Service that forwards to any pod that is ready. */
-  Service bootstrap(String type, Allotment.Bootstrap bootstrap) {
-    One any =
-        new One(
-            "",
-            bootstrap.service(),
-            pods.get(0).port(),
-            OptionalInt.of(bootstrap.address().port()));
+  /**
+   * Renders the Service that forwards to any pod that is ready.
+   *
+   * @param port the port of the load balancer, or the NodePort
+   */
+  Service bootstrap(String type, String service, int port) {
+    One any = new One("", service, pods.get(0).port(), OptionalInt.of(port));
     return service(
         any,
         new ServiceSpecBuilder()

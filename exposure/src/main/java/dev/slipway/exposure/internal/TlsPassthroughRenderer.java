@@ -53,7 +53,9 @@ public final class TlsPassthroughRenderer implements ExposureRenderer<TlsPassthr
     Allotment.Bootstrap bootstrap = given.bootstrap().orElseThrow();
     PodServices services = PodServices.of(listener, context);
     List<HasMetadata> objects = new ArrayList<>(services.forEach(PodServices.CLUSTER_IP).objects());
-    objects.add(services.bootstrap(PodServices.CLUSTER_IP, bootstrap));
+    objects.add(
+        services.bootstrap(
+            PodServices.CLUSTER_IP, bootstrap.service(), bootstrap.address().port()));
     objects.add(
         route(exposure, listener, bootstrap.service(), bootstrap.address().host(), context));
     for (Allotment.Share share : given.shares()) {

@@ -28,6 +28,17 @@ final class BootstrapProbe {
     this.address = address;
   }
 
+  /** Returns the result for a bootstrap Service whose address isn't known. */
+  static ProbeResult unassigned(Door listener, String service) {
+    return ProbeResult.failed(
+        NAME,
+        listener.listener(),
+        Duration.ZERO,
+        "no address of Service " + service,
+        "an address that leads to the brokers",
+        "no load balancer was assigned during the deployment; check the events of the Service, then deploy again");
+  }
+
   List<ProbeResult> run(Deadline deadline) {
     return List.of(deadline.check(() -> now(deadline), ProbeResult::passed));
   }

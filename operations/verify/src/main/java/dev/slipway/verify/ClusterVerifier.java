@@ -6,6 +6,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.MetricsTarget;
@@ -123,13 +124,19 @@ public final class ClusterVerifier implements Verifier {
               .filter(door -> door.listener().equals(exposed.kafkaName()))
               .forEach(door -> {
                 beginIdentityProbes(BrokerAddresses.of(plan, door), tasks, settled);
+                for (Endpoint address : exposed.bootstrapAddresses()) {
+                  tasks.begin(
+                      BootstrapProbe.NAME,
+                      door.listener(),
+                      () -> new BootstrapProbe(door, address).run(settled));
+                }
                 exposed
-                    .bootstrapAddress()
-                    .ifPresent(address ->
+                    .awaitedBootstrapService()
+                    .ifPresent(service ->
                         tasks.begin(
                             BootstrapProbe.NAME,
                             door.listener(),
-                            () -> new BootstrapProbe(door, address).run(settled)));
+                            () -> List.of(BootstrapProbe.unassigned(door, service))));
               });
         }
       }

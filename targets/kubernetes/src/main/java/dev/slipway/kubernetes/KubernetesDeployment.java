@@ -234,13 +234,10 @@ public final class KubernetesDeployment implements Deployment {
 
   /** Returns the bootstrap address of a listener if it has one, or else those of all brokers. */
   private String bootstrap(ListenerPlan listener) {
-    return listener
-        .bootstrapAddress()
-        .map(List::of)
-        .orElseGet(() -> access.addresses(listener))
-        .stream()
-        .map(Endpoint::toString)
-        .collect(Collectors.joining(","));
+    return (listener.bootstrapAddress().isPresent()
+            ? listener.bootstrapAddresses()
+            : access.addresses(listener))
+        .stream().map(Endpoint::toString).collect(Collectors.joining(","));
   }
 
   /**

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.plan.Allotment;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
@@ -268,6 +271,65 @@ class VerifyFailuresTest {
               .extracting(ProbeResult::subject)
               .containsExactly("EXTERNAL of broker 2");
         });
+  }
+
+  @Test
+  void reportsBootstrapServiceWithoutAddress() {
+    Access access =
+        new Access() {
+          @Override
+          public Optional<Endpoint> server(int id) {
+            return Optional.of(kafka.plan().servers().get(id - 1).client());
+          }
+
+          @Override
+          public List<Door> doors() {
+            return List.of(new Door("EXTERNAL", new ListenerSecurity.Plaintext(), addresses()));
+          }
+        };
+
+    verify(
+        limit -> Verifier.load().verify(withBootstrap(addresses().get(1)), access, limit),
+        report ->
+            assertThat(report.results())
+                .anyMatch(result -> result.probe().equals("bootstrap") && result.passed()));
+    verify(
+        limit -> Verifier.load().verify(withBootstrap(new Endpoint("", 9_093)), access, limit),
+        report ->
+            assertThat(failure(report, "bootstrap", "EXTERNAL").seen())
+                .isEqualTo("no address of Service all"));
+  }
+
+  private ClusterPlan withBootstrap(Endpoint address) {
+    ClusterPlan plan = kafka.plan();
+    Optional<Allotment.Bootstrap> bootstrap = Optional.of(new Allotment.Bootstrap("all", address));
+    List<ListenerPlan> listeners =
+        plan.listeners().stream()
+            .map(one ->
+                new ListenerPlan(
+                    one.name(),
+                    one.kafkaName(),
+                    one.port(),
+                    one.audience(),
+                    one.exposure(),
+                    one.allotment()
+                        .map(given -> new Allotment(given.needs(), given.shares(), bootstrap)),
+                    one.security()))
+            .toList();
+    return new ClusterPlan(
+        plan.spec(),
+        plan.target(),
+        plan.workloads(),
+        plan.quorum(),
+        plan.brokers(),
+        listeners,
+        plan.entrances(),
+        plan.topics(),
+        plan.traffic(),
+        plan.monitoring(),
+        plan.mesh(),
+        plan.notes(),
+        plan.warnings());
   }
 
   private List<Endpoint> addresses() {

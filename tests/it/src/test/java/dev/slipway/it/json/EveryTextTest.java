@@ -53,6 +53,7 @@ class EveryTextTest {
                   kind: load-balancer-per-broker
                   host: {from: template, template: "b{id}.example.com"}
                   bootstrap: kafka.example.com
+                  bootstrapAddress: 192.0.2.9
                   bootstrapAnnotations: {a: b}
                   brokerAnnotations: {a: b}
             monitoring:

@@ -3,12 +3,14 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.core.internal.layout.NodeStorage.ephemeralByDefault;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -106,8 +109,8 @@ class LoadBalancerClusterTest {
         .waitUntilCondition(there -> there != null, 5, TimeUnit.MINUTES);
   }
 
-  private Map<String, String> uids() {
-    return real.client().pods().inNamespace(NAME).list().getItems().stream()
+  private Map<String, String> uids(String namespace) {
+    return real.client().pods().inNamespace(namespace).list().getItems().stream()
         .collect(
             Collectors.toMap(
                 pod -> pod.getMetadata().getName(), pod -> pod.getMetadata().getUid()));
@@ -145,7 +148,7 @@ class LoadBalancerClusterTest {
   @Test
   @Order(2)
   void updatesChangedAddressWithoutRestart() throws Exception {
-    Map<String, String> before = uids();
+    Map<String, String> before = uids(NAME);
     try (KubernetesDeployment kafka = target().attach(NAME)) {
       Traffic traffic = Traffic.start(kafka.bootstrapServers(), TOPIC);
       traffic.awaitAcknowledged(10);
@@ -164,7 +167,7 @@ class LoadBalancerClusterTest {
       kafka.verify(Until.LIMIT).orThrow();
       assertThat(traffic.lost(2)).isEmpty();
     }
-    assertThat(uids()).isEqualTo(before);
+    assertThat(uids(NAME)).isEqualTo(before);
   }
 
   @Test
@@ -172,13 +175,13 @@ class LoadBalancerClusterTest {
   void swapsTwoAddressesAndMaintainsThem() throws Exception {
     assignAddress(0, "10.99.1.111");
     assignAddress(1, "10.99.1.100");
-    Map<String, String> before = uids();
+    Map<String, String> before = uids(NAME);
 
     try (KubernetesDeployment kafka = target().deploy(spec())) {
       kafka.verify(Until.LIMIT).orThrow();
       assertThat(kafka.bootstrapServers()).isEqualTo("10.99.1.111:9094,10.99.1.100:9094");
     }
-    assertThat(uids()).isEqualTo(before);
+    assertThat(uids(NAME)).isEqualTo(before);
 
     for (String address : List.of("10.99.1.112", "10.99.1.100")) {
       assignAddress(1, address);
@@ -189,7 +192,7 @@ class LoadBalancerClusterTest {
       assertThat(advertised("10.99.1.111")).containsEntry(1, new Endpoint(address, 9_094));
     }
     assertThat(target().maintain(NAME, NAME).isEmpty()).isTrue();
-    assertThat(uids()).isEqualTo(before);
+    assertThat(uids(NAME)).isEqualTo(before);
   }
 
   /**
@@ -272,6 +275,46 @@ class LoadBalancerClusterTest {
       kafka.verify(Until.LIMIT).orThrow();
       kafka.delete();
     }
+  }
+
+  @Test
+  @Order(8)
+  void addsBootstrapAddressesToSecuredClusterWithoutRestart() throws Exception {
+    String name = real.registerNamespace("bootstrapped");
+    ClusterSpec without =
+        ephemeralByDefault(
+            cluster(name)
+                .kraft()
+                .kafka(1)
+                .expose(loadBalancerPerBroker())
+                .expose("ports", nodePortPerBroker())
+                .secured()
+                .build());
+    ClusterSpec with =
+        cluster(without)
+            .expose(loadBalancerPerBroker().withBootstrap())
+            .expose("ports", nodePortPerBroker().bootstrapPort(30_029))
+            .build();
+    target().deploy(without).close();
+    Map<String, String> before = uids(name);
+
+    try (KubernetesDeployment kafka = target().deploy(with)) {
+      assertThat(kafka.bootstrapServers("external")).endsWith(":9093");
+      assertThat(kafka.bootstrapServers("ports")).endsWith(":30029");
+      VerificationReport report = kafka.verify(Until.LIMIT);
+      report.orThrow();
+      assertThat(report.results())
+          .filteredOn(result -> result.probe().equals("bootstrap"))
+          .extracting(ProbeResult::subject)
+          .containsExactlyInAnyOrder("EXTERNAL", "PORTS");
+      for (String listener : List.of("external", "ports")) {
+        try (Admin admin = Admin.create(kafka.clientSettings(listener))) {
+          assertThat(admin.describeCluster().nodes().get()).hasSize(1);
+        }
+      }
+    }
+    assertThat(uids(name)).isEqualTo(before);
+    assertThat(target().diff(with).changes()).isEmpty();
   }
 
   private static boolean isReady(Pod pod) {

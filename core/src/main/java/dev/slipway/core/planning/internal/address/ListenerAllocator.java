@@ -142,7 +142,7 @@ public final class ListenerAllocator {
     }
 
     private Allotment allocate() {
-      return new Allotment(needs, shares(this::share), needs.bootstrapHost().map(this::bootstrap));
+      return new Allotment(needs, shares(this::share), bootstrap());
     }
 
     private Share share(int broker) {
@@ -151,14 +151,35 @@ public final class ListenerAllocator {
       return new Share(service, port, advertised(broker, service, port));
     }
 
+    private Optional<Allotment.Bootstrap> bootstrap() {
+      if (!needs.hasBootstrapService()) {
+        return Optional.empty();
+      }
+      String service = ExposureServices.ofBootstrap(inputs.names(), listener, needs);
+      return Optional.of(new Allotment.Bootstrap(service, bootstrapAddress(service)));
+    }
+
     /**
-     * Allocates the bootstrap address as that of a broker before the first one. So its port stays
-     * the same when brokers are added, and differs from theirs if these differ from each other.
+     * Returns a NodePort at the host of the first broker. Any other bootstrap address is allocated
+     * as that of a broker before the first one. So its port stays the same when brokers are added,
+     * and differs from theirs if these differ from each other.
      */
-    private Allotment.Bootstrap bootstrap(String host) {
-      return new Allotment.Bootstrap(
-          ExposureServices.ofBootstrap(inputs.names(), listener, needs),
-          new Endpoint(host, needs.clientPort(-1, listenerPort).orElseThrow()));
+    private Endpoint bootstrapAddress(String service) {
+      if (needs.bootstrapNodePort().isPresent()) {
+        return atHost(
+                0,
+                needs.hostSource().orElseThrow(),
+                Optional.of(service),
+                needs.bootstrapNodePort())
+            .whenKnown()
+            .orElseThrow();
+      }
+      String host =
+          needs
+              .bootstrapHost()
+              .or(() -> facts.loadBalancers().getOrDefault(service, List.of()).stream().findFirst())
+              .orElse("");
+      return new Endpoint(host, needs.clientPort(-1, listenerPort).orElseThrow());
     }
 
     private Advertised advertised(int broker, Optional<String> service, OptionalInt port) {

@@ -120,6 +120,8 @@ public final class AdvertisedChecks {
     }
     listener
         .bootstrapAddress()
+        // The collision of a NodePort is reported for its number.
+        .filter(address -> given.needs().bootstrapNodePort().isEmpty())
         .filter(address ->
             listeners.stream().flatMap(AdvertisedChecks::addresses).filter(address::equals).count()
                 > 1)
@@ -129,7 +131,9 @@ public final class AdvertisedChecks {
                 place,
                 address,
                 "an address that no broker and no other listener has",
-                "set another host for the bootstrap address"));
+                given.needs().bootstrapHost().isPresent()
+                    ? "set another host for the bootstrap address"
+                    : "give the bootstrap load balancer its own address with bootstrapAddress(...)"));
   }
 
   private static Stream<Endpoint> addresses(ListenerPlan listener) {

@@ -29,18 +29,22 @@ final class ExposedPortChecks {
     ExposedPortChecks checks = new ExposedPortChecks(inputs, problems);
     for (int i = 0; i < inputs.needs().needs().size(); i++) {
       String place = "listeners[" + inputs.needs().names().get(i) + "].exposure";
-      inputs
-          .needs()
-          .needs()
-          .get(i)
-          .namedNodePorts(inputs.brokers())
-          .forEach(port -> checks.taken.put(port, place));
+      ExposureNeeds needs = inputs.needs().needs().get(i);
+      needs.namedNodePorts(inputs.brokers()).forEach(port -> checks.taken.put(port, place));
+      needs.bootstrapNodePort().ifPresent(port -> checks.taken.put(port, place + ".bootstrapPort"));
     }
     inputs.exposedPorts().forEach(checks::check);
   }
 
   private void check(ExposedPortRequest exposedPort) {
-    if (exposedPort.name().equals(EntrancePlan.JMX)) {
+    if (exposedPort.needs().hasBootstrapService() && !exposedPort.needs().routedByServerName()) {
+      problems.error(
+          ProblemCode.EXPOSURE_OF_BROKERS,
+          exposedPort.place(),
+          exposedPort.exposure().kind(),
+          "The exposure has a bootstrap Service, which works only for Kafka listeners.",
+          "remove the bootstrap options from this exposure");
+    } else if (exposedPort.name().equals(EntrancePlan.JMX)) {
       checkJmx(exposedPort);
     } else {
       checkExposure(exposedPort);
@@ -56,10 +60,7 @@ final class ExposedPortChecks {
 
   private void checkExposure(ExposedPortRequest exposedPort) {
     ExposureNeeds needs = exposedPort.needs();
-    if (needs.machineOfOwn()
-        || needs.clientNamespace().isPresent()
-        || needs.bootstrapHost().isPresent()
-        || needs.routedByServerName()) {
+    if (needs.machineOfOwn() || needs.clientNamespace().isPresent() || needs.routedByServerName()) {
       problems.error(
           ProblemCode.EXPOSURE_OF_BROKERS,
           exposedPort.place(),
@@ -82,7 +83,7 @@ final class ExposedPortChecks {
                 .filter(hosts ->
                     hosts instanceof HostSource.OfNodes
                         ? needs.hasServices(ServiceType.NODE_PORT)
-                        : needs.bootstrapHost().isEmpty())
+                        : !needs.routedByServerName())
                 .isPresent();
     if (!hasFixedHost || needs.namedPorts(inputs.brokers()).isEmpty()) {
       problems.error(

@@ -86,7 +86,7 @@ public final class NameChecks {
   /** Returns the longest name of a Service that exposes a listener. */
   static String service(PlanningContext inputs, int broker, ListenerSpec listener) {
     ExposureNeeds needs = inputs.needs().of(listener.name()).orElseThrow();
-    if (needs.bootstrapHost().isPresent()) {
+    if (needs.hasBootstrapService()) {
       return ExposureServices.ofBootstrap(inputs.names(), listener.name(), needs);
     }
     return ExposureServices.ofBroker(inputs.names(), listener.name(), needs, broker)

@@ -6,8 +6,10 @@ import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.model.ExposureNeeds;
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -50,6 +53,7 @@ public final class PortChecks {
               needs.forwarded() ? needs.namedPorts(inputs.brokers()) : Collections.emptySortedSet(),
           PortRange.UNPRIVILEGED,
           Set.of());
+      checks.checkBootstrapPorts(listeners, facts);
       checks.checkProxies();
       checks.checkPod();
       checks.checkHostPorts(listeners);
@@ -59,6 +63,60 @@ public final class PortChecks {
       checks.checkClientPorts(
           needs -> needs.namedPorts(inputs.brokers()), PortRange.UNPRIVILEGED, Set.of());
       checks.checkLoopback(brokers);
+    }
+  }
+
+  /**
+   * Checks the bootstrap NodePorts, also against those that the API server has given to brokers.
+   */
+  private void checkBootstrapPorts(List<ListenerPlan> listeners, KubernetesFacts facts) {
+    Map<Integer, String> taken = new HashMap<>();
+    for (ListenerPlan listener : listeners) {
+      listener.allotment().stream()
+          .filter(given -> given.needs().hasServices(ServiceType.NODE_PORT))
+          .flatMap(given -> given.shares().stream())
+          .forEach(share ->
+              share
+                  .port()
+                  .ifPresent(
+                      port -> taken.putIfAbsent(port, "Service " + share.service().orElseThrow())));
+    }
+    PortRange range = facts.nodePorts().orElse(PortRange.ALL);
+    for (ListenerPlan listener : listeners) {
+      OptionalInt requested =
+          listener
+              .allotment()
+              .map(Allotment::needs)
+              .map(ExposureNeeds::bootstrapNodePort)
+              .orElse(OptionalInt.empty());
+      if (requested.isEmpty()) {
+        continue;
+      }
+      int port = requested.getAsInt();
+      String place = "listeners[" + listener.name() + "].exposure.bootstrapPort";
+      String other = taken.putIfAbsent(port, place);
+      if (!range.contains(port)) {
+        problems.error(
+            ProblemCode.PORT_OUT_OF_RANGE,
+            place,
+            port,
+            "within " + range,
+            "choose a port in this range");
+      } else if (other != null) {
+        problems.error(
+            ProblemCode.PORT_COLLISION,
+            place,
+            port,
+            "another port than that of " + other,
+            "choose another port; one below the ports of the brokers stays free when brokers are added");
+      } else if (facts.takenNodePorts().contains(port)) {
+        problems.error(
+            ProblemCode.PORT_TAKEN,
+            place,
+            port,
+            "a NodePort that no other Service uses",
+            "choose another port");
+      }
     }
   }
 

@@ -299,8 +299,16 @@ public final class SecurityChecks {
                 .map(Allotment::needs)
                 .filter(needs ->
                     needs.hasServices(ExposureNeeds.ServiceType.LOAD_BALANCER)
-                        && needs.hostSource().isEmpty())
+                        && (needs.hostSource().isEmpty() || hasUnnamedBootstrap(needs)))
                 .isPresent();
+    String names =
+        listener
+                .allotment()
+                .map(Allotment::needs)
+                .filter(SecurityChecks::hasUnnamedBootstrap)
+                .isPresent()
+            ? "hostTemplate(...) and bootstrap(...)"
+            : "hostTemplate(...)";
     specified
         .issuer()
         .or(specified::clusterIssuer)
@@ -314,7 +322,11 @@ public final class SecurityChecks {
                     + PrintableText.of(issuer)
                     + " for the addresses of load balancers, but a public issuer signs only DNS"
                     + " names that you own.",
-                "set hostTemplate(...) of the load balancers, unless the issuer signs any address"));
+                "set " + names + " of the load balancers, unless the issuer signs any address"));
+  }
+
+  private static boolean hasUnnamedBootstrap(ExposureNeeds needs) {
+    return needs.hasBootstrapService() && needs.bootstrapHost().isEmpty();
   }
 
   private void reject(String place, Object value, String expectation, String fix) {

@@ -42,9 +42,10 @@ final class BootstrapServers {
 
   /** Checks whether a Service of a listener has yet to get its port or address. */
   boolean awaitsService(ListenerPlan listener) {
-    return brokers()
-        .anyMatch(broker ->
-            broker.listener(listener.kafkaName()).advertised().awaitedService().isPresent());
+    return listener.awaitedBootstrapService().isPresent()
+        || brokers()
+            .anyMatch(broker ->
+                broker.listener(listener.kafkaName()).advertised().awaitedService().isPresent());
   }
 
   private Stream<BrokerPlan> brokers() {
@@ -61,8 +62,14 @@ final class BootstrapServers {
               + ":"
               + listener.port());
     }
+    if (listener.awaitedBootstrapService().isPresent()) {
+      return Optional.empty();
+    }
     if (listener.bootstrapAddress().isPresent()) {
-      return listener.bootstrapAddress().map(Endpoint::toString);
+      return Optional.of(
+          listener.bootstrapAddresses().stream()
+              .map(Endpoint::toString)
+              .collect(Collectors.joining(",")));
     }
     List<Optional<Endpoint>> addresses =
         brokers().map(broker -> address(broker, listener)).toList();

@@ -36,7 +36,7 @@ record CertificateHosts(KubernetesClient client, SecurityPlan plan) {
             .map(broker -> broker.listener(listener.kafkaName()).advertised())
             .toList();
     advertised.forEach(address -> address.hostWhenKnown().ifPresent(hosts::add));
-    listener.bootstrapAddress().ifPresent(address -> hosts.add(address.host()));
+    listener.bootstrapAddresses().forEach(address -> hosts.add(address.host()));
     if (advertised.stream().anyMatch(address -> address.source() == AddressSource.OWN_MACHINE)) {
       hosts.addAll(nodeAddresses());
     }

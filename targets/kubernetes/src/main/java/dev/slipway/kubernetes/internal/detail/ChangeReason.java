@@ -81,6 +81,8 @@ public enum ChangeReason {
       "the cluster differs from its specification in more than its addresses; call deploy(...) to apply all changes"),
   ADDRESSES_NEED_RESTART(
       "an address has changed, and brokers with KRaft or secured() read their addresses only when they start; deploy the same specification, which restarts the brokers"),
+  BOOTSTRAP_ADDRESS_CHANGED(
+      "a bootstrap load balancer has lost or changed its address; deploy the same specification, which gives its address to clients and certificates"),
 
   // Topics and users
   PASSWORD("password"),

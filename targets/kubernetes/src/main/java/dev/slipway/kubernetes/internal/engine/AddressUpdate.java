@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -117,7 +118,7 @@ final class AddressUpdate {
     ClusterPlan wanted = difference.rendered().plan();
     ChangeSet changes = changesOf(difference);
     if (wanted.awaitsAddresses()) {
-      tracker.report("follow", ChangeReason.ADDRESS_MISSING.of().toString());
+      tracker.report("follow", whyMissing(wanted).toString());
       return false;
     }
     if (!changes.isEmpty() && !areOnlyListeners(changes, difference)) {
@@ -155,9 +156,7 @@ final class AddressUpdate {
     ClusterPlan wanted = difference.rendered().plan();
     ChangeSet changes = changesOf(difference);
     if (wanted.awaitsAddresses()) {
-      return List.of(
-          ChangeItem.of(
-              Action.REFUSE, ChangeSubject.Part.BROKERS, ChangeReason.ADDRESS_MISSING.of()));
+      return List.of(ChangeItem.of(Action.REFUSE, ChangeSubject.Part.BROKERS, whyMissing(wanted)));
     }
     if (changes.isEmpty()) {
       List<ChangeItem> drift =
@@ -174,12 +173,32 @@ final class AddressUpdate {
       write(difference);
       return changes.changes();
     }
-    return addresses(wanted).equals(addresses(access.plan()))
+    return addresses(wanted).equals(addresses(access.plan())) && !hasOtherBootstrap(wanted)
         ? List.of()
         : List.of(ChangeItem.of(Action.REFUSE, ChangeSubject.Part.BROKERS, whyNot(wanted)));
   }
 
+  private static Statement whyMissing(ClusterPlan wanted) {
+    return addresses(wanted).stream()
+            .flatMap(List::stream)
+            .anyMatch(listener -> listener.advertised().comesLater())
+        ? ChangeReason.ADDRESS_MISSING.of()
+        : ChangeReason.BOOTSTRAP_ADDRESS_CHANGED.of();
+  }
+
+  private boolean hasOtherBootstrap(ClusterPlan wanted) {
+    return wanted.spec().listeners().equals(access.plan().spec().listeners())
+        && !wanted.listeners().stream()
+            .map(ListenerPlan::bootstrapAddress)
+            .toList()
+            .equals(
+                access.plan().listeners().stream().map(ListenerPlan::bootstrapAddress).toList());
+  }
+
   private Statement whyNot(ClusterPlan wanted) {
+    if (addresses(wanted).equals(addresses(access.plan())) && hasOtherBootstrap(wanted)) {
+      return ChangeReason.BOOTSTRAP_ADDRESS_CHANGED.of();
+    }
     return wanted.listenersChangeLive() || addresses(wanted).equals(addresses(access.plan()))
         ? ChangeReason.MORE_THAN_ADDRESSES.of()
         : ChangeReason.ADDRESSES_NEED_RESTART.of();

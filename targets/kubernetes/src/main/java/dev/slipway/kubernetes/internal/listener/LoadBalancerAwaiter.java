@@ -58,12 +58,15 @@ public final class LoadBalancerAwaiter {
     return services.stream().allMatch(service -> awaitAddress(plan, service, limit.left()));
   }
 
-  /** Waits until the load balancers behind DNS names have addresses. */
+  /** Waits until the bootstrap load balancers and those behind DNS names have addresses. */
   public void awaitNamed(ClusterPlan plan) {
     await(plan, pendingNamed(plan), "", "");
   }
 
-  /** Returns the Services of the load balancers behind DNS names that have no address. */
+  /**
+   * Returns the Services of bootstrap load balancers, and of those behind DNS names, that have no
+   * address.
+   */
   public List<String> pendingNamed(ClusterPlan plan) {
     List<String> pending = new ArrayList<>();
     for (ListenerPlan listener : plan.listeners()) {

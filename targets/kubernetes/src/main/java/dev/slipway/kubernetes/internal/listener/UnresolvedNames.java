@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.listener;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -52,7 +51,7 @@ public final class UnresolvedNames {
 
   private static Stream<String> hosts(ListenerPlan listener) {
     return Stream.concat(
-            listener.bootstrapAddress().map(Endpoint::host).stream(),
+            listener.allotment().flatMap(given -> given.needs().bootstrapHost()).stream(),
             listener.allotment().stream()
                 .filter(given -> given.needs().hostSource().isPresent())
                 .filter(given ->

@@ -100,6 +100,15 @@ public final class SpecChanges {
         JsonLeaves.changes(before, after).stream().filter(option -> !isUnknown(option)).toList();
   }
 
+  /**
+   * Returns the entries of a map in the next specification; none if the specifications are equal.
+   */
+  Map<String, String> entriesAfter(FieldPath map) {
+    return after.entrySet().stream()
+        .filter(leaf -> leaf.getKey().size() == map.size() + 1 && leaf.getKey().startsWith(map))
+        .collect(Collectors.toMap(leaf -> leaf.getKey().name(-1), leaf -> leaf.getValue().text()));
+  }
+
   private static Map<FieldPath, Value> leaves(ClusterSpec spec, SpecJson json) {
     try {
       Map<FieldPath, Value> leaves =

@@ -125,13 +125,17 @@ public final class SpecRisks {
             risks.add(ofListener(RiskCode.REMOVED_LISTENER, name, former, null));
             return;
           }
+          AddedBootstrap added = new AddedBootstrap(former, listener, changes);
           if (!authentications(listener).containsAll(authentications(former))
               || !former.security().protocol().equals(listener.security().protocol())
               || former.security() instanceof ListenerSecurity.GivenSasl
                   != listener.security() instanceof ListenerSecurity.GivenSasl) {
             risks.add(ofListener(RiskCode.OTHER_PROTOCOL, name, former, listener));
-          } else if (former.port() != listener.port() || mayMove(name)) {
+          } else if (former.port() != listener.port() || mayMove(name, added)) {
             risks.add(ofListener(RiskCode.MOVED_LISTENER, name, former, listener));
+          }
+          if (added.mayAdmitMoreClients()) {
+            risks.add(ChangeRisk.ofDeltas(RiskCode.WIDER_ACCESS, added.deltas()));
           }
         });
     risks.addAll(AccessRisks.ofChange(deployed, next));
@@ -149,8 +153,11 @@ public final class SpecRisks {
     return Stream.of(Authentication.values()).filter(listener.security()::accepts).toList();
   }
 
-  /** Checks whether an exposure changes in more than the clients that it admits. */
-  private boolean mayMove(String listener) {
+  /**
+   * Checks whether an exposure changes in more than the clients that it admits, and an added
+   * bootstrap Service.
+   */
+  private boolean mayMove(String listener, AddedBootstrap added) {
     if (exposure(deployed, listener).equals(exposure(next, listener))) {
       return false;
     }
@@ -160,8 +167,9 @@ public final class SpecRisks {
             .map(Delta::path)
             .filter(path -> path.startsWith(exposure))
             .toList();
-    return changed.isEmpty()
-        || !Set.of(exposure + "sourceRanges", exposure + "openToAll").containsAll(changed);
+    Set<String> harmless = new HashSet<>(Set.of(exposure + "sourceRanges", exposure + "openToAll"));
+    added.deltas().forEach(delta -> harmless.add(delta.path()));
+    return changed.isEmpty() || !harmless.containsAll(changed);
   }
 
   /** Checks whether the next plan denies a ServiceAccount that {@code allow(...)} doesn't name. */
