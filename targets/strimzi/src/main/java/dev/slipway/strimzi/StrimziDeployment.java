@@ -6,6 +6,7 @@ import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.probe.TimeLimit;
@@ -23,6 +24,7 @@ import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
+import dev.slipway.strimzi.internal.deploying.ExternalAddresses;
 import dev.slipway.strimzi.internal.deploying.Plans;
 import dev.slipway.strimzi.internal.deploying.ResourceClient;
 import dev.slipway.strimzi.internal.deploying.ResourceDeletion;
@@ -107,8 +109,8 @@ public final class StrimziDeployment implements Deployment {
 
   /** Returns the bootstrap address of a listener if it has one, or else those of all brokers. */
   private String bootstrap(ListenerPlan listener) {
-    return joined(
-        listener.bootstrapAddress().map(List::of).orElseGet(() -> access.addresses(listener)));
+    List<Endpoint> own = new ExternalAddresses(target.client(), plan).ofBootstrap(listener);
+    return joined(own.isEmpty() ? access.addresses(listener) : own);
   }
 
   private static String joined(List<?> addresses) {

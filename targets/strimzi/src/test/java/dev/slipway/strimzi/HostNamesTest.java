@@ -1,6 +1,7 @@
 package dev.slipway.strimzi;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -79,6 +80,30 @@ class HostNamesTest {
  'brokers': [{'broker': 7, 'advertisedHost': 'b7.c.example.com', 'annotations': {'name': 'b7.c.example.com'}}]}
 """);
     assertThat(planned.bootstrapAddress()).contains(new Endpoint("c.example.com", planned.port()));
+  }
+
+  @Test
+  void mapsBootstrapServices() throws IOException {
+    ClusterSpec named =
+        cluster("orders")
+            .kraft()
+            .kafka(2)
+            .expose(nodePortPerBroker().hostTemplate("b{id}.example.com").bootstrapPort(30_990))
+            .secured()
+            .build();
+
+    assertJson(
+        listener(Specs.withHostNames(), "ports").path("configuration"),
+        "{'bootstrap': {'nodePort': 30990}}");
+    assertJson(
+        listener(Specs.withHostNames(), "assigned").path("configuration"),
+        "{'createBootstrapService': true}");
+    assertJson(
+        listener(Specs.withHostNames(), "fixed").path("configuration"),
+        "{'createBootstrapService': true, 'bootstrap': {'loadBalancerIP': '192.0.2.9'}}");
+    assertJson(
+        listener(named, "external").at("/configuration/bootstrap"),
+        "{'alternativeNames': ['b0.example.com', 'b1.example.com'], 'nodePort': 30990}");
   }
 
   @Test

@@ -1,6 +1,9 @@
 package dev.slipway.strimzi;
 
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.slipway.core.model.ClusterSpec;
@@ -47,6 +50,34 @@ class OmissionsTest {
     return StrimziResources.parse(
         resource("Kafka", "shop", "kafka: {listeners: [" + listeners + "], " + fields + "}")
             + String.join("", others));
+  }
+
+  @Test
+  void keepsBootstrapServicesThatAreConfigured() {
+    String listener =
+        ", {name: %s, port: %d, type: %s, tls: true, configuration: {bootstrap: {%s}}}";
+    StrimziDescription read =
+        read(
+            CLIENT
+                + listener.formatted("ports", 9094, "nodeport", "nodePort: 30493")
+                + listener.formatted("fixed", 9095, "loadbalancer", "loadBalancerIP: 192.0.2.9")
+                + listener.formatted("annotated", 9096, "loadbalancer", "annotations: {pool: a}"),
+            "",
+            NODES);
+
+    assertThat(read.spec().listeners())
+        .extracting(ListenerSpec::exposure)
+        .containsExactly(
+            nodePortPerBroker().bootstrapPort(30_493),
+            loadBalancerPerBroker().port(9095).bootstrapAddress("192.0.2.9"),
+            loadBalancerPerBroker().port(9096).withBootstrap().bootstrapAnnotation("pool", "a"));
+    assertThat(read.omissions()).noneMatch(omission -> omission.contains("bootstrap"));
+    assertThatThrownBy(() ->
+            read(
+                CLIENT + listener.formatted("ports", 9094, "nodeport", "nodePort: 70000"),
+                "",
+                NODES))
+        .hasMessageContainingAll("configuration.bootstrap.nodePort", "70000 (expected: 1-65535)");
   }
 
   private static List<Problem> errors(ClusterSpec spec) {

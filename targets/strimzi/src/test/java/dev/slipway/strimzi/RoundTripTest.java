@@ -35,7 +35,18 @@ class RoundTripTest {
         nodePortPerBroker(),
         nodePortPerBroker().from(31_000).prefer(NodeAddressType.INTERNAL_IP),
         nodePortPerBroker().host("kafka.example.com"),
+        nodePortPerBroker().bootstrapPort(30_990),
+        nodePortPerBroker()
+            .from(31_000)
+            .hosts("a.example.com", "b.example.com", "c.example.com")
+            .bootstrapPort(30_990),
         loadBalancerPerBroker(),
+        loadBalancerPerBroker().withBootstrap(),
+        loadBalancerPerBroker()
+            .bootstrapAddress("192.0.2.9")
+            .bootstrapAnnotation("pool", "a")
+            .annotation("tier", "internal"),
+        loadBalancerPerBroker().bootstrap("kafka.example.com").bootstrapAddress("192.0.2.9"),
         loadBalancerPerBroker()
             .hosts("a.example.com", "b.example.com", "c.example.com")
             .annotation("tier", "internal"),

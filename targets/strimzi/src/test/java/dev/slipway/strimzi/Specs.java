@@ -252,6 +252,9 @@ public final class Specs {
                 .brokerAnnotation("name", "{host}")
                 .bootstrap("c.example.com")
                 .bootstrapAnnotation("name", "c.example.com"))
+        .expose("ports", nodePortPerBroker().bootstrapPort(30_990))
+        .expose("assigned", loadBalancerPerBroker().withBootstrap())
+        .expose("fixed", loadBalancerPerBroker().bootstrapAddress("192.0.2.9"))
         .secured()
         .networkPolicies(policies ->
             policies

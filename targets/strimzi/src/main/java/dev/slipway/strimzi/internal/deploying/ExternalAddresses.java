@@ -3,6 +3,7 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.plan.Advertised;
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
  * {@code Kafka} resource has only bootstrap addresses, and none after an error.
  */
 public record ExternalAddresses(KubernetesClient client, ClusterPlan plan) {
+  private static final int MAX_BOOTSTRAP_HOSTS = 3;
+
   private Names names() {
     return Names.of(plan.spec());
   }
@@ -59,6 +62,63 @@ public record ExternalAddresses(KubernetesClient client, ClusterPlan plan) {
           }
           return addresses;
         });
+  }
+
+  /**
+   * Returns the addresses of a listener's bootstrap Service; none if there is no such Service, or
+   * it has no address yet.
+   */
+  public List<Endpoint> ofBootstrap(ListenerPlan listener) {
+    if (listener.awaitedBootstrapService().isEmpty()) {
+      return listener.bootstrapAddresses();
+    }
+    Allotment given = listener.allotment().orElseThrow();
+    Allotment.Bootstrap bootstrap = given.bootstrap().orElseThrow();
+    Stream<String> hosts =
+        given.needs().bootstrapNodePort().isPresent()
+            ? of(listener).stream().map(Endpoint::host).distinct().limit(MAX_BOOTSTRAP_HOSTS)
+            : loadBalancerAddresses(bootstrap.service()).limit(1);
+    return hosts.map(host -> new Endpoint(host, bootstrap.address().port())).toList();
+  }
+
+  private Stream<String> loadBalancerAddresses(String service) {
+    return ResourceClient.request(
+            "read Service " + service,
+            () ->
+                client
+                    .services()
+                    .inNamespace(names().namespace())
+                    .withLabels(names().selector())
+                    .list()
+                    .getItems())
+        .stream()
+        .filter(found -> found.getMetadata().getName().equals(service))
+        .flatMap(found -> FactsReader.loadBalancerAddresses(found).stream());
+  }
+
+  /** Returns a listener with the present address of its bootstrap Service. */
+  ListenerPlan withBootstrapAddress(ListenerPlan listener) {
+    return ofBootstrap(listener).stream()
+        .findFirst()
+        .map(address ->
+            new ListenerPlan(
+                listener.name(),
+                listener.kafkaName(),
+                listener.port(),
+                listener.audience(),
+                listener.exposure(),
+                listener
+                    .allotment()
+                    .map(given ->
+                        new Allotment(
+                            given.needs(),
+                            given.shares(),
+                            given
+                                .bootstrap()
+                                .map(planned ->
+                                    new Allotment.Bootstrap(planned.service(), address)))),
+                listener.security()))
+        .orElse(listener);
   }
 
   private ApplyException missing(ListenerPlan listener, BrokerPlan broker) {

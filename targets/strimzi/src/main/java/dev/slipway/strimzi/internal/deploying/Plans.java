@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.util.List;
@@ -11,27 +12,32 @@ public final class Plans {
   private Plans() {}
 
   public static ClusterPlan withSpec(ClusterPlan plan, ClusterSpec spec) {
-    return copy(plan, spec, plan.workloads(), plan.quorum());
+    return copy(plan, spec, plan.workloads(), plan.quorum(), plan.listeners());
   }
 
-  /** Returns the plan without the nodes that admit no clients. */
-  static ClusterPlan withoutQuorum(ClusterPlan plan) {
+  /** Returns the plan with these listeners, and without the nodes that admit no clients. */
+  static ClusterPlan withoutQuorum(ClusterPlan plan, List<ListenerPlan> listeners) {
     return copy(
         plan,
         plan.spec(),
         List.of(),
-        new QuorumPlan.Kraft(List.of(), List.of(), plan.clusterId(), List.of()));
+        new QuorumPlan.Kraft(List.of(), List.of(), plan.clusterId(), List.of()),
+        listeners);
   }
 
   private static ClusterPlan copy(
-      ClusterPlan plan, ClusterSpec spec, List<WorkloadPlan> workloads, QuorumPlan quorum) {
+      ClusterPlan plan,
+      ClusterSpec spec,
+      List<WorkloadPlan> workloads,
+      QuorumPlan quorum,
+      List<ListenerPlan> listeners) {
     return new ClusterPlan(
         spec,
         plan.target(),
         workloads,
         quorum,
         plan.brokers(),
-        plan.listeners(),
+        listeners,
         plan.entrances(),
         plan.topics(),
         plan.traffic(),

@@ -33,7 +33,10 @@ public record Verification(TargetContext target, ClusterPlan plan, StrimziAccess
 
   public VerificationReport run(Timeout limit) {
     Deadline time = limit.start();
-    ClusterPlan brokers = Plans.withoutQuorum(plan);
+    ExternalAddresses addresses = new ExternalAddresses(target.client(), plan);
+    ClusterPlan brokers =
+        Plans.withoutQuorum(
+            plan, plan.listeners().stream().map(addresses::withBootstrapAddress).toList());
     VerificationReport ofBrokers =
         limit.adapts()
             ? target.verifier().verify(brokers, access)

@@ -199,11 +199,16 @@ record ExposureReader(
   }
 
   private NodePortPerBroker nodePorts() {
-    omitBootstrap("give clients the addresses of the brokers");
     NodePortPerBroker ports =
         firstPort("nodePort", 1)
             .map(Exposures.nodePortPerBroker()::from)
             .orElseGet(Exposures::nodePortPerBroker);
+    Field bootstrap = option("bootstrap").get("nodePort");
+    if (!bootstrap.exists()) {
+      omitBootstrap(
+          "give clients the addresses of the brokers, or set configuration.bootstrap.nodePort");
+    }
+    ports = bootstrapPort(ports, bootstrap);
     String[] hosts = hosts();
     if (hosts.length > 0) {
       return hosts.length == 1 ? ports.host(hosts[0]) : ports.hosts(hosts);
@@ -220,14 +225,18 @@ record ExposureReader(
     return ports;
   }
 
+  private static NodePortPerBroker bootstrapPort(NodePortPerBroker ports, Field port) {
+    return port.as(text -> ports.bootstrapPort(port.number(1).orElseThrow())).orElse(ports);
+  }
+
   private LoadBalancerPerBroker loadBalancers() {
     LoadBalancerPerBroker balancers =
         option("class")
             .text()
             .map(Exposures.loadBalancerPerBroker()::loadBalancerClass)
             .orElseGet(Exposures::loadBalancerPerBroker);
-    if (!option("createBootstrapService").consume("false") && bootstrapHost(listener).isEmpty()) {
-      omitBootstrap("set its host name in configuration.bootstrap.alternativeNames");
+    if (!option("createBootstrapService").consume("false") && !hasBootstrapLoadBalancer()) {
+      omitBootstrap("to keep it, set configuration.createBootstrapService to true");
     }
     option("externalTrafficPolicy").consume("Cluster");
     for (Field range : option("loadBalancerSourceRanges").items()) {
@@ -246,7 +255,7 @@ record ExposureReader(
         : balancers;
   }
 
-  /** Adds the advertised hosts, the bootstrap host and the annotations. */
+  /** Adds the advertised hosts, the bootstrap load balancer and the annotations. */
   private LoadBalancerPerBroker withNames(LoadBalancerPerBroker unnamed) {
     List<Field> hosts = ofBrokers("advertisedHost");
     LoadBalancerPerBroker balancers =
@@ -257,16 +266,13 @@ record ExposureReader(
                 hosts.isEmpty()
                     ? unnamed
                     : unnamed.hosts(hosts.stream().map(Field::required).toArray(String[]::new)));
-    Optional<Field> bootstrap = bootstrapHost(listener);
-    if (bootstrap.isPresent()) {
-      option("createBootstrapService").skip();
-      balancers = balancers.bootstrap(bootstrap.get().required());
-    }
+    boolean hasBootstrap = hasBootstrapLoadBalancer();
+    balancers = hasBootstrap ? bootstrapLoadBalancer(balancers) : balancers;
     List<Field> annotations = ofBrokers("annotations");
     Map<String, String> ofAll =
         annotations.isEmpty()
             ? Map.of()
-            : common(bootstrap.isPresent() ? withBootstrap("annotations") : annotations);
+            : common(hasBootstrap ? withBootstrap("annotations") : annotations);
     for (String key :
         annotations.isEmpty() ? Set.<String>of() : annotations.get(0).entries().keySet()) {
       List<Field> values = annotations.stream().map(ofBroker -> ofBroker.get(key)).toList();
@@ -280,11 +286,34 @@ record ExposureReader(
     }
     for (Map.Entry<String, Field> own :
         option("bootstrap").get("annotations").entries().entrySet()) {
-      if (bootstrap.isPresent() && !ofAll.containsKey(own.getKey())) {
+      if (hasBootstrap && !ofAll.containsKey(own.getKey())) {
         balancers = balancers.bootstrapAnnotation(own.getKey(), own.getValue().required());
       }
     }
     return balancers;
+  }
+
+  /**
+   * Checks whether the listener asks for a bootstrap load balancer, and doesn't only get it by
+   * default.
+   */
+  private boolean hasBootstrapLoadBalancer() {
+    Field bootstrap = option("bootstrap");
+    return !option("createBootstrapService").is("false")
+        && (option("createBootstrapService").is("true")
+            || bootstrapHost(listener).isPresent()
+            || bootstrap.get("loadBalancerIP").exists()
+            || !bootstrap.get("annotations").entries().isEmpty());
+  }
+
+  private LoadBalancerPerBroker bootstrapLoadBalancer(LoadBalancerPerBroker plain) {
+    option("createBootstrapService").skip();
+    LoadBalancerPerBroker balancers =
+        option("bootstrap").get("loadBalancerIP").as(plain::bootstrapAddress).orElse(plain);
+    return bootstrapHost(listener)
+        .map(host -> balancers.bootstrap(host.required()))
+        .orElseGet(
+            () -> balancers.bootstrapAddress().isPresent() ? balancers : balancers.withBootstrap());
   }
 
   private Optional<String> brokerAnnotation(List<Field> values, List<Field> hosts) {

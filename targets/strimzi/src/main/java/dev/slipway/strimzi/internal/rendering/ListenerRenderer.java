@@ -8,6 +8,7 @@ import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Renders an element of {@code spec.kafka.listeners}. */
@@ -64,7 +66,7 @@ public record ListenerRenderer(ClusterPlan plan, ListenerPlan listener) {
 
   /** Returns the options of the Service or route that leads to all brokers. */
   private Json bootstrap(List<String> certificateHosts) {
-    Optional<String> host = listener.bootstrapAddress().map(Endpoint::host);
+    Optional<String> host = listener.allotment().flatMap(given -> given.needs().bootstrapHost());
     ExposureSpec exposure = listener.exposure().orElse(null);
     if (exposure instanceof TlsPassthrough routes) {
       return object("alternativeNames", certificateHosts)
@@ -72,14 +74,34 @@ public record ListenerRenderer(ClusterPlan plan, ListenerPlan listener) {
           .put("labels", routes.labels())
           .put("annotations", routes.annotations());
     }
-    return object(
+    Stream<String> hosts =
+        exposure instanceof NodePortPerBroker ? hostsOfBootstrapPort() : host.stream();
+    Json options =
+        object(
             "alternativeNames",
-            Stream.concat(certificateHosts.stream(), host.stream()).distinct().toList())
-        .put(
-            "annotations",
-            exposure instanceof LoadBalancerPerBroker balancers && host.isPresent()
-                ? balancers.annotationsOfBootstrap()
-                : Map.of());
+            Stream.concat(certificateHosts.stream(), hosts).distinct().toList());
+    if (exposure instanceof NodePortPerBroker) {
+      return options.put(
+          "nodePort", listener.allotment().orElseThrow().needs().bootstrapNodePort());
+    }
+    return exposure instanceof LoadBalancerPerBroker balancers && hasBootstrapService()
+        ? options
+            .put("annotations", balancers.annotationsOfBootstrap())
+            .put("loadBalancerIP", balancers.bootstrapAddress())
+        : options;
+  }
+
+  /** Returns the hosts that each certificate needs. The operator gives a broker only its own. */
+  private Stream<String> hostsOfBootstrapPort() {
+    boolean differ =
+        IntStream.range(0, plan.brokers().size()).mapToObj(this::host).distinct().count() > 1;
+    return differ && listener.security().encrypts()
+        ? listener.bootstrapAddresses().stream().map(Endpoint::host)
+        : Stream.empty();
+  }
+
+  private boolean hasBootstrapService() {
+    return listener.allotment().flatMap(Allotment::bootstrap).isPresent();
   }
 
   /** Returns the pods that the operator's NetworkPolicy admits; none if the listener is open. */
@@ -123,7 +145,7 @@ public record ListenerRenderer(ClusterPlan plan, ListenerPlan listener) {
     }
     if (exposure instanceof LoadBalancerPerBroker balancers) {
       configuration
-          .put("createBootstrapService", listener.bootstrapAddress().isPresent())
+          .put("createBootstrapService", hasBootstrapService())
           .put("class", balancers.loadBalancerClass())
           .put("loadBalancerSourceRanges", balancers.sourceRanges())
           .putIf(balancers.isLocal(), "externalTrafficPolicy", "Local")

@@ -292,7 +292,8 @@ public final class StrimziPlanner {
         names.bootstrapService(listener.name()),
         listener.exposure().orElseThrow() instanceof LoadBalancerPerBroker
             ? new Endpoint(address.host(), listener.port())
-            : address);
+            // The operator has yet to choose the Kubernetes nodes.
+            : nodeAddressType(listener).isPresent() ? new Endpoint("", address.port()) : address);
   }
 
   private Allotment.Share share(ListenerPlan listener, Allotment.Share share, int broker) {

@@ -4,6 +4,7 @@ import static dev.slipway.core.model.StorageSpec.ephemeral;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.strimzi.internal.deploying.ReplayedOperator.condition;
 import static dev.slipway.strimzi.internal.deploying.ReplayedOperator.ready;
 import static dev.slipway.strimzi.internal.resource.Json.object;
@@ -15,6 +16,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -802,44 +804,75 @@ class ReplayApiServerTest {
     ListenerPlan listener =
         plan.listeners().stream().filter(ListenerPlan::opensOutside).findAny().orElseThrow();
     for (int id : plan.brokerIds()) {
-      Service service =
-          SERVER
-              .client()
-              .resource(
-                  new ServiceBuilder()
-                      .withNewMetadata()
-                      .withNamespace(names.namespace())
-                      .withName(names.service(listener.name(), listener.port(), id))
-                      .withLabels(names.selector())
-                      .endMetadata()
-                      .withNewSpec()
-                      .withType("LoadBalancer")
-                      .addNewPort()
-                      .withPort(listener.port())
-                      .endPort()
-                      .endSpec()
-                      .build())
-              .create();
-      SERVER
-          .client()
-          .resource(
-              service
-                  .edit()
-                  .editStatus()
-                  .editLoadBalancer()
-                  .addNewIngress()
-                  .withIp("192.0.2.1")
-                  .endIngress()
-                  .endLoadBalancer()
-                  .endStatus()
-                  .build())
-          .updateStatus();
+      createLoadBalancer(names, names.service(listener.name(), listener.port(), id), "192.0.2.1");
     }
 
     assertFails(
         FailureCode.ADDRESS_UNAVAILABLE,
         new ExternalAddresses(SERVER.client(), plan)::requireDistinct,
         "192.0.2.1");
+  }
+
+  @Test
+  void readsAssignedBootstrapAddress() {
+    ClusterPlan plan =
+        StrimziPlanner.plan(
+            cluster("first")
+                .kraft()
+                .kafka(2)
+                .inExistingNamespace("default")
+                .expose(loadBalancerPerBroker().withBootstrap())
+                .expose(
+                    "ports", nodePortPerBroker().host("kafka.example.com").bootstrapPort(30_990))
+                .build(),
+            ApiVersion.V1,
+            Optional.empty(),
+            Optional.empty());
+    ExternalAddresses addresses = new ExternalAddresses(SERVER.client(), plan);
+    ListenerPlan listener = plan.listener("external");
+    assertThat(addresses.ofBootstrap(listener)).isEmpty();
+
+    createLoadBalancer(Names.of(plan.spec()), "first-kafka-external-bootstrap", "192.0.2.9");
+
+    assertThat(addresses.withBootstrapAddress(listener).bootstrapAddresses())
+        .containsExactly(new Endpoint("192.0.2.9", listener.port()));
+    assertThat(addresses.ofBootstrap(plan.listener("ports")))
+        .containsExactly(new Endpoint("kafka.example.com", 30_990));
+  }
+
+  private static void createLoadBalancer(Names names, String name, String address) {
+    Service service =
+        SERVER
+            .client()
+            .resource(
+                new ServiceBuilder()
+                    .withNewMetadata()
+                    .withNamespace(names.namespace())
+                    .withName(name)
+                    .withLabels(names.selector())
+                    .endMetadata()
+                    .withNewSpec()
+                    .withType("LoadBalancer")
+                    .addNewPort()
+                    .withPort(9094)
+                    .endPort()
+                    .endSpec()
+                    .build())
+            .create();
+    SERVER
+        .client()
+        .resource(
+            service
+                .edit()
+                .editStatus()
+                .editLoadBalancer()
+                .addNewIngress()
+                .withIp(address)
+                .endIngress()
+                .endLoadBalancer()
+                .endStatus()
+                .build())
+        .updateStatus();
   }
 
   @Test
