@@ -88,6 +88,19 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-storageclass</artifactId>
     </dependency>
+    <!-- The copy of this library in fabric8 has Jackson 2 or 3, depending on the user's client. -->
+    <dependency>
+      <groupId>io.github.vishwakarma</groupId>
+      <artifactId>zjsonpatch</artifactId>
+      <version>${zjsonpatch.version}</version>
+      <exclusions>
+        <!-- Needed only to compute patches. -->
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-collections4</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>

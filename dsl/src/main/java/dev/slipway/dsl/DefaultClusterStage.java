@@ -12,6 +12,8 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.PatchOperation;
+import dev.slipway.core.model.PatchSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.ZooKeeperSpec;
@@ -186,6 +188,12 @@ final class DefaultClusterStage implements VariedSentence {
   @Override
   public MeshlessSentence annotation(String key, String value) {
     return with(Call.once("annotation " + key, value, builder -> builder.annotation(key, value)));
+  }
+
+  @Override
+  public MeshlessSentence patch(String kind, String name, PatchOperation... operations) {
+    PatchSpec patch = new PatchSpec(kind, name, List.of(operations));
+    return with(Call.again("patch", patch, builder -> builder.patch(patch)));
   }
 
   @Override

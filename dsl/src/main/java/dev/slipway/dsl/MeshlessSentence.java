@@ -6,6 +6,7 @@ import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import java.util.function.Consumer;
@@ -78,4 +79,7 @@ public interface MeshlessSentence extends Sentence {
 
   @Override
   MeshlessSentence annotation(String key, String value);
+
+  @Override
+  MeshlessSentence patch(String kind, String name, PatchOperation... operations);
 }

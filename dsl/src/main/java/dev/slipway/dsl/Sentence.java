@@ -6,6 +6,7 @@ import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.problem.InvalidPlanException;
@@ -172,6 +173,15 @@ public interface Sentence {
    * @throws IllegalStateException if this annotation is set twice
    */
   Sentence annotation(String key, String value);
+
+  /**
+   * Adds a JSON Patch of a Kubernetes object, for fields that have no option. In a variation of a
+   * specification, it replaces the existing patches of this object.
+   *
+   * @param kind the kind of the object, such as {@code StatefulSet}
+   * @throws IllegalArgumentException if the kind or the name is blank, or there is no operation
+   */
+  Sentence patch(String kind, String name, PatchOperation... operations);
 
   /** Returns the specification of the cluster. */
   ClusterSpec build();

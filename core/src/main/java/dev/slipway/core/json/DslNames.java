@@ -80,6 +80,7 @@ final class DslNames {
           nodePortPerBroker       kind: node-port-per-broker
           openToAll               openToAll: true
           password                passwords: {$1: $2}
+          patch                   patches: [{kind: $1, name: $2, operations: [$3]}]
           persistent              kind: persistent, size: $1
           portForward             kind: port-forward
           prefer                  host: {from: nodes, preferred: $1}

@@ -87,6 +87,8 @@ final class MigrationChecks {
                 : MigrationCopies.differences(
                     MigrationCopies.withoutMigration(before),
                     MigrationCopies.withoutMigration(wanted)));
+    // The patches of the old quorum can't match the new one.
+    changed.remove("patches");
     if (deployed.migration().isPresent()) {
       // Brokers may need more memory or other variables to get any further.
       changed.removeAll(List.of("kafka.resources", "kafka.pod"));

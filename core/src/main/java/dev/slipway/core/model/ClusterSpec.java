@@ -99,6 +99,12 @@ public abstract class ClusterSpec {
   /** The annotations that are added to every Kubernetes object. If unspecified, none. */
   @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public abstract Map<String, String> annotations();
 
+  /**
+   * The JSON Patches of Kubernetes objects, which are applied in their order. Embedded clusters
+   * skip them. If unspecified, none.
+   */
+  public abstract List<PatchSpec> patches();
+
   /** The differences to the cluster or the files from which this specification was read. */
   public abstract Optional<OriginSpec> origin();
 
@@ -127,7 +133,7 @@ public abstract class ClusterSpec {
   /**
    * Returns a builder that starts with the content of this value. Attributes that are set replace
    * the existing ones. Elements of lists and entries of maps are added; they replace existing ones
-   * with the same name or key.
+   * with the same name or key. A patch replaces the existing patches of its object.
    */
   @CheckReturnValue
   public Builder toBuilder() {
@@ -188,6 +194,15 @@ public abstract class ClusterSpec {
     return ElementEdits.withoutUser(this, name);
   }
 
+  /**
+   * Returns a copy without the patches of an object. Deploying the copy restores the patched
+   * fields.
+   */
+  @CheckReturnValue
+  public ClusterSpec withoutPatch(String kind, String name) {
+    return ElementEdits.withoutPatch(this, kind, name);
+  }
+
   @Override
   public String toString() {
     return SpecPrinter.of("ClusterSpec")
@@ -204,6 +219,7 @@ public abstract class ClusterSpec {
         .list("clients", clients())
         .map("labels", labels())
         .map("annotations", annotations())
+        .list("patches", patches())
         .optional("origin", origin())
         .toString();
   }
@@ -290,6 +306,14 @@ public abstract class ClusterSpec {
 
     /** Adds an entry to {@link ClusterSpec#annotations()}. */
     Builder annotation(String key, String value);
+
+    /** Adds an element to {@link ClusterSpec#patches()}. */
+    Builder patch(PatchSpec patch);
+
+    /** Adds an element to {@link ClusterSpec#patches()}. */
+    default Builder patch(String kind, String name, PatchOperation... operations) {
+      return patch(new PatchSpec(kind, name, List.of(operations)));
+    }
 
     /** Sets {@link ClusterSpec#origin()}. */
     Builder origin(OriginSpec origin);

@@ -36,6 +36,7 @@ final class CopyBuilder implements InvocationHandler {
     this.existing = List.copyOf(unset.values());
     if (value instanceof ClusterSpec cluster) {
       unset.put("listeners", new NamedElements<>(cluster.listeners(), ListenerSpec::name));
+      unset.put("patches", new NamedElements<>(cluster.patches(), PatchSpec::object));
       if (cluster.namespaces().equals(NamespacesSpec.single(cluster.name()))) {
         // The default follows a new name of the cluster.
         unset.remove("namespaces");
@@ -82,7 +83,8 @@ final class CopyBuilder implements InvocationHandler {
       return proxy == arguments[0];
     }
     // The method that adds an element has the name of the list in the singular.
-    if (arguments != null && unset.get(method.getName() + "s") instanceof NamedElements<?> named) {
+    String plural = method.getName() + (method.getName().endsWith("ch") ? "es" : "s");
+    if (arguments != null && unset.get(plural) instanceof NamedElements<?> named) {
       ((NamedElements<Object>) named).replaceOrAdd(arguments[0]);
       return proxy;
     }

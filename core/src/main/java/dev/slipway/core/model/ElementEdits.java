@@ -35,6 +35,14 @@ final class ElementEdits {
         .build();
   }
 
+  static ClusterSpec withoutPatch(ClusterSpec spec, String kind, String name) {
+    List<PatchSpec> others =
+        spec.patches().stream()
+            .filter(patch -> !(patch.kind().equals(kind) && patch.name().equals(name)))
+            .toList();
+    return (ClusterSpec) SpecAttribute.replaced(spec, ClusterSpec.builder(), "patches", others);
+  }
+
   static ClusterSpec editUser(
       ClusterSpec spec, String name, Consumer<? super UserSpec.Builder> change) {
     UserSpec added = UserSpec.builder().name(name).build();

@@ -30,7 +30,8 @@ final class NamedElements<T> implements Iterable<T> {
     if (index < 0) {
       elements.add(element);
     } else {
-      elements.set(index, element);
+      elements.removeIf(existing -> name.apply(existing).equals(newName));
+      elements.add(index, element);
     }
   }
 

@@ -237,7 +237,9 @@ public enum ProblemCode {
   /** A topic, a user or an unfinished change that a call leaves as it is. */
   PART_SKIPPED("PLAN-160", "Part of the cluster is left as it is"),
   /** A number of cores that probably lacks its unit. */
-  AMOUNT_TOO_LARGE("PLAN-161", "Amount is probably too large");
+  AMOUNT_TOO_LARGE("PLAN-161", "Amount is probably too large"),
+  /** A patch that matches no object, can't be applied, or changes a protected field. */
+  PATCH_INVALID("PLAN-170", "Patch is invalid");
 
   private final String id;
   private final String title;

@@ -29,6 +29,7 @@ import org.immutables.value.Value;
     jdkOnly = true,
     defaults = @Value.Immutable(copy = false),
     depluralize = true,
+    depluralizeDictionary = "patch:patches",
     add = "*",
     addAll = "*",
     put = "*",

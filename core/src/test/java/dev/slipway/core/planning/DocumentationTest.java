@@ -59,7 +59,8 @@ class DocumentationTest {
         .keySet()
         .removeIf(title ->
             title.startsWith(ProblemCode.PART_SKIPPED.id())
-                || title.startsWith(ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()));
+                || title.startsWith(ProblemCode.NO_DEFAULT_STORAGE_CLASS.id())
+                || title.startsWith(ProblemCode.PATCH_INVALID.id()));
     for (Map.Entry<String, String> section : ofPlanner.entrySet()) {
       String[] parts = section.getValue().split("```(text)?\n", -1);
       assertThat(parts).as(section.getKey()).hasSize(3);

@@ -73,10 +73,13 @@ class ProblemCasesTest {
   void hasACaseForEveryCode() {
     assertThat(cases())
         .extracting(ProblemCase::code)
-        // A target finds them in a running cluster.
+        // A target finds them in a running cluster, or in its rendered objects.
         .containsAll(
             EnumSet.complementOf(
-                EnumSet.of(ProblemCode.PART_SKIPPED, ProblemCode.NO_DEFAULT_STORAGE_CLASS)));
+                EnumSet.of(
+                    ProblemCode.PART_SKIPPED,
+                    ProblemCode.NO_DEFAULT_STORAGE_CLASS,
+                    ProblemCode.PATCH_INVALID)));
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
 import dev.slipway.kubernetes.internal.observe.AssumedFacts;
 import dev.slipway.kubernetes.internal.observe.ClusterIds;
 import dev.slipway.kubernetes.manifest.Manifests;
@@ -16,7 +17,9 @@ import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
@@ -30,13 +33,17 @@ import java.util.UUID;
  *
  * <p>The manifests are those of a new cluster, in the DNS domain {@code cluster.local}, for the
  * newest version of its mesh. Exposures must name their hosts and NodePorts. For other {@link
- * KubernetesFacts}, and for patches, use {@link Planner} and {@link KubernetesRenderer}.
+ * KubernetesFacts}, and for patches in Java code, use {@link Planner} and {@link
+ * KubernetesRenderer}.
  *
  * <p>All controllers of the specification form the initial KRaft quorum. Change their number only
  * with {@link KubernetesTarget#deploy}: added controllers could otherwise form a quorum without the
  * metadata.
  */
 public final class KubernetesResources {
+  /** A version of Kubernetes that has all fields that Slipway renders. */
+  private static final ServerVersion ASSUMED_VERSION = new ServerVersion(1, 35);
+
   private KubernetesResources() {}
 
   /**
@@ -96,9 +103,28 @@ public final class KubernetesResources {
     } catch (InvalidPlanException e) {
       problems = e.problems();
     }
-    return OpenLoadBalancers.asErrors(problems).stream()
-        .filter(problem -> problem.code() != ProblemCode.NODES_TOO_FEW)
-        .toList();
+    List<Problem> ofPlan =
+        OpenLoadBalancers.asErrors(problems).stream()
+            .filter(problem -> problem.code() != ProblemCode.NODES_TOO_FEW)
+            .toList();
+    return spec.patches().isEmpty() ? ofPlan : withProblemsOfPatches(spec, ofPlan);
+  }
+
+  private static List<Problem> withProblemsOfPatches(ClusterSpec spec, List<Problem> ofPlan) {
+    List<Problem> problems = new ArrayList<>(ofPlan);
+    try {
+      Manifests unused =
+          KubernetesRenderer.render(
+              Planner.adopt(spec, AssumedFacts.of(spec)), ASSUMED_VERSION, ProviderSource.create());
+    } catch (InvalidPlanException e) {
+      problems.addAll(e.problems());
+    } catch (RuntimeException e) {
+      // Renderers rely on a valid plan. The patches are checked once its errors are fixed.
+      if (ofPlan.stream().noneMatch(problem -> problem.severity() == Severity.ERROR)) {
+        throw e;
+      }
+    }
+    return problems.stream().distinct().sorted(Comparator.comparing(Problem::severity)).toList();
   }
 
   /** Returns 16 bytes in URL-safe Base64. The result must never change, since volumes store it. */

@@ -24,6 +24,8 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.model.OriginSpec;
+import dev.slipway.core.model.PatchOperation;
+import dev.slipway.core.model.PatchSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.QuotaSpec;
@@ -72,6 +74,7 @@ class OptionCoverageTest {
           ServiceAccount.class,
           QuotaSpec.class,
           OAuthSpec.class,
+          PatchSpec.class,
           PortSpec.class,
           SaslSpec.class,
           OriginSpec.class,
@@ -112,6 +115,7 @@ class OptionCoverageTest {
                     kafka.layout(layout -> layout.clientListener("A").internalListener("B")))
                 .build(),
             Specs.withHostNames(),
+            cluster(plain).patch("Service", "a", PatchOperation.remove("/a")).build(),
             cluster(plain)
                 .encrypted()
                 .monitoring(monitoring -> monitoring.rules("rules: [{pattern: a}]"))

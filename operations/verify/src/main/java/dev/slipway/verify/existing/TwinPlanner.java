@@ -105,6 +105,9 @@ final class TwinPlanner {
             omissions.note(Impact.OTHER, "left out", part);
           }
         });
+    if (!original.patches().isEmpty()) {
+      omissions.note(Impact.OTHER, "left out", "patches");
+    }
     Set<String> noticed =
         new LinkedHashSet<>(original.origin().map(OriginSpec::omissions).orElse(List.of()));
     omissions.ofClients().forEach(omission -> noticed.add(omission.text()));

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
  *
  * <p>Patches are part of rendering: the same patches with the same specification give the same
  * objects, so a second deployment keeps them. They are not stored in the cluster. To deploy a
- * cluster again after attaching to it, pass the same patches.
+ * cluster again after attaching to it, pass the same patches. They are applied after the
+ * {@linkplain dev.slipway.core.model.ClusterSpec#patches() patches of the specification}, which are
+ * stored.
  *
  * <p>An immutable value: {@link #patch} returns a copy.
  *

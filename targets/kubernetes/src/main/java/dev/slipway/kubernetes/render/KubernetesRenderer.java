@@ -33,6 +33,8 @@ public final class KubernetesRenderer {
    *     renderer
    * @throws dev.slipway.kubernetes.spi.ContributionException if their contributions contradict each
    *     other
+   * @throws dev.slipway.core.problem.InvalidPlanException if a patch of the specification is
+   *     invalid
    */
   public static Manifests render(
       ClusterPlan plan, ServerVersion version, ProviderSource providers) {
@@ -47,15 +49,37 @@ public final class KubernetesRenderer {
    *     are left out, and no pod starts without its file
    * @param version the version of the API server
    * @param providers the renderers of exposures and meshes
-   * @param patches the changes to the rendered objects
+   * @param patches the changes to the rendered objects, after the patches of the specification
    * @throws dev.slipway.core.problem.MissingProviderException if an exposure or the mesh has no
    *     renderer
    * @throws dev.slipway.kubernetes.spi.ContributionException if their contributions contradict each
    *     other
-   * @throws IllegalArgumentException if no object matches a patch
+   * @throws dev.slipway.core.problem.InvalidPlanException if a patch of the specification is
+   *     invalid
+   * @throws IllegalArgumentException if no object matches one of the given patches
    */
   public static Manifests render(
       ClusterPlan plan, ServerVersion version, ProviderSource providers, Patches patches) {
+    // A plan with a migration is one of its phases.
+    return render(plan, version, providers, patches, plan.spec().migration().isEmpty());
+  }
+
+  /**
+   * Renders the manifests of an intermediate stage of a change, like {@link #render(ClusterPlan,
+   * ServerVersion, ProviderSource, Patches)}. The patches of the specification are applied as far
+   * as the stage has their objects and fields.
+   */
+  public static Manifests renderStage(
+      ClusterPlan plan, ServerVersion version, ProviderSource providers, Patches patches) {
+    return render(plan, version, providers, patches, false);
+  }
+
+  private static Manifests render(
+      ClusterPlan plan,
+      ServerVersion version,
+      ProviderSource providers,
+      Patches patches,
+      boolean isFinal) {
     RenderContext context = new RenderContext(plan, version);
     MeshDecorations mesh = MeshDecorations.of(context, providers);
     Contributions contributions = Contributions.of(context, mesh, providers);
@@ -77,11 +101,13 @@ public final class KubernetesRenderer {
     objects.addAll(contributions.objects());
     ServiceDecorations services = ServiceDecorations.of(objects, mesh);
     objects.replaceAll(services::applyTo);
-    ObjectSizes.require(plan, objects);
     KubernetesSerialization serialization = providers.serialization();
+    List<HasMetadata> specified = SpecPatches.apply(plan, objects, serialization, isFinal);
+    ObjectSizes.require(plan, specified);
     List<HasMetadata> stamped =
         ConfigHashes.stamped(
-            PatchedFields.annotate(objects, patches.applyTo(objects, serialization), serialization),
+            PatchedFields.annotate(
+                objects, patches.applyTo(specified, serialization), serialization),
             serialization,
             DynamicConfigParts.of(plan, DynamicSettings.of(plan)::include),
             ConfigObjects.incompleteFiles(workloads));

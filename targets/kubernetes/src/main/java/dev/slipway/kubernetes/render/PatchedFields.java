@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Records in an annotation which fields of an object were patched. Patches aren't stored, so this
- * is how a later deployment knows that it would undo one.
+ * Records in an annotation which fields of an object were patched. A later deployment finds in it
+ * whether it would undo a patch.
  */
 final class PatchedFields {
   private PatchedFields() {}

@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 /** Replaces the secrets of a specification by references, and references by secrets. */
 final class SecretReferences {
   // The values of these fields are not secret: they are readable on the rendered objects.
-  private static final Set<String> PUBLIC = Set.of("labels", "annotations", "nodeSelector");
+  private static final Set<String> PUBLIC =
+      Set.of("labels", "annotations", "nodeSelector", "patches");
 
   private SecretReferences() {}
 

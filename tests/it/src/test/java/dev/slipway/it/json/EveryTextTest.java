@@ -85,6 +85,10 @@ class EveryTextTest {
             security:
               listeners: [{name: client, clientCa: company-ca}]
               users: [{name: app, subject: CN=app, issuer: company-ca}]
+            patches:
+              - kind: StatefulSet
+                name: kafka-broker
+                operations: [{op: copy, from: /spec/replicas, path: /spec/minReadySeconds}]
           """);
 
   /** The names of the texts of the schema. That of a map's values ends with braces. */

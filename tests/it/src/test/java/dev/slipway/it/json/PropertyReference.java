@@ -102,7 +102,7 @@ final class PropertyReference {
     if (schema.has("additionalProperties")) {
       return "map of " + type(schema.path("additionalProperties"));
     }
-    return String.join(" or ", texts(schema.path("type")));
+    return schema.has("type") ? String.join(" or ", texts(schema.path("type"))) : "any";
   }
 
   private static List<String> texts(JsonNode node) {

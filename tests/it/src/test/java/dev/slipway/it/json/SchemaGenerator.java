@@ -16,6 +16,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.SpecKind;
 import java.lang.reflect.Executable;
 import java.time.Duration;
@@ -118,6 +119,9 @@ final class SchemaGenerator {
               "pattern",
               "^P([0-9]+D)?(T([0-9]+H)?([0-9]+M)?([0-9.]+S)?)?$|^([0-9]+d)?([0-9]+h)?([0-9]+m)?([0-9]+s)?([0-9]+ms)?$");
     }
+    if (raw == Object.class) {
+      return node();
+    }
     if (raw.isEnum()) {
       return node().put("type", "string").set("enum", mapper.valueToTree(raw.getEnumConstants()));
     }
@@ -201,6 +205,10 @@ final class SchemaGenerator {
           .put("const", ListenerSpec.DEFAULT_NAME);
       definition.putObject("then").putArray("required").add("exposure");
     }
+    if (type == PatchOperation.class) {
+      requireFor(definition, "value", "add", "replace", "test");
+      requireFor(definition.putObject("else"), "from", "move", "copy");
+    }
     for (BeanPropertyDefinition property : properties(type)) {
       String name = property.getName();
       ObjectNode value = value(property.getPrimaryType(), name);
@@ -214,6 +222,14 @@ final class SchemaGenerator {
         definition.withArrayProperty("required").add(name);
       }
     }
+  }
+
+  /** Requires a property in some operations of a patch. */
+  private void requireFor(ObjectNode schema, String property, String... operations) {
+    ObjectNode condition = schema.putObject("if");
+    condition.putArray("required").add("op");
+    condition.putObject("properties").putObject("op").set("enum", mapper.valueToTree(operations));
+    schema.putObject("then").putArray("required").add(property);
   }
 
   private List<BeanPropertyDefinition> properties(Class<?> type) {

@@ -77,6 +77,12 @@ final class SpecDocuments {
               variables: [{name: TOKEN, kind: SECRET, source: tokens, key: kafka}]
           listeners:
             - exposure: {on: {edge: yes}, kind: shared-node-port}
+          patches:
+            - kind: StatefulSet
+              name: kafka-broker
+              operations:
+                - {op: add, path: /spec/minReadySeconds, value: 5}
+                - {op: copy, from: /spec/replicas, path: /spec/revisionHistoryLimit}
         """);
   }
 

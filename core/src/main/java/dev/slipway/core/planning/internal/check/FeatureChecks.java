@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -65,14 +66,17 @@ public final class FeatureChecks {
         + "deploy Twin.of(spec).spec(), or choose another target";
   }
 
-  /**
-   * Returns notes about specified features that are ignored, as the user configured for the target.
-   */
+  /** Returns notes about specified features that are ignored, and about skipped patches. */
   public static List<String> notes(PlanningContext inputs) {
-    return requested(inputs).stream()
+    List<String> notes = new ArrayList<>();
+    requested(inputs).stream()
         .filter(requested -> inputs.facts().ignored().contains(requested.feature))
         .map(requested -> "ignored as configured: " + requested.place + " = " + requested.value)
-        .toList();
+        .forEach(notes::add);
+    if (!inputs.spec().patches().isEmpty() && !(inputs.facts() instanceof KubernetesFacts)) {
+      notes.add("patches are skipped, since the target has no Kubernetes objects");
+    }
+    return notes;
   }
 
   private static List<RequestedFeature> requested(PlanningContext inputs) {

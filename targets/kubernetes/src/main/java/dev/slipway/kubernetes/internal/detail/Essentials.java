@@ -32,6 +32,7 @@ public final class Essentials {
           FieldPath.of("security"),
           FieldPath.of("clients"),
           FieldPath.of("networkPolicies"),
+          FieldPath.of("patches"),
           FieldPath.of("kafka", "sasl"),
           FieldPath.of("monitoring", "scrapers"),
           FieldPath.of("spec", "kafka", "authorization"));

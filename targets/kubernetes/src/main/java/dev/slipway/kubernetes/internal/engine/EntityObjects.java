@@ -56,7 +56,8 @@ final class EntityObjects {
     this.context = context;
     this.cluster = target.cluster();
     this.rendered =
-        RenderedPlan.of(plan, target.version(), target.providers(), target.options().patches());
+        RenderedPlan.ofStage(
+            plan, target.version(), target.providers(), target.options().patches());
     this.state = state;
     this.nextState = InitialMetadata.copied(state.object(), rendered.state().object());
     this.ofState =

@@ -12,6 +12,7 @@ import dev.slipway.core.planning.internal.check.LimitChecks;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.StorageReader;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.List;
@@ -91,9 +92,15 @@ public final class DeploymentPlanner {
   private DesiredState first(
       List<Stage> stages, ClusterSpec goal, Function<ClusterSpec, KubernetesFacts> facts) {
     ClusterSpec first = stages.get(0).spec().apply(goal);
-    RenderedPlan rendered = render(Planner.plan(first, facts.apply(first)));
+    ClusterSpec last = stages.get(stages.size() - 1).spec().apply(goal);
+    RenderedPlan rendered = render(Planner.plan(first, facts.apply(first)), first.equals(last));
     mesh(rendered).ofObjects(rendered.manifests()).orThrow();
-    return new DesiredState(rendered, stages.get(stages.size() - 1).spec().apply(goal), stages);
+    DesiredState stage = new DesiredState(rendered, last, stages);
+    if (!last.patches().isEmpty()) {
+      // Only the last stage refuses an invalid patch.
+      RenderedPlan unused = last(stage);
+    }
+    return stage;
   }
 
   /** Plans the last stage of a deployment. */
@@ -106,7 +113,8 @@ public final class DeploymentPlanner {
     return render(
         stage.plan().spec().migration().isPresent()
             ? Planner.adopt(stage.goal(), facts)
-            : Planner.plan(stage.goal(), facts));
+            : Planner.plan(stage.goal(), facts),
+        true);
   }
 
   /** Checks whether a rollback removes the controllers while brokers still run in KRaft mode. */
@@ -141,13 +149,18 @@ public final class DeploymentPlanner {
     return reader.read(of);
   }
 
+  /** Renders a plan between two stages. */
   public RenderedPlan render(ClusterPlan plan) {
-    return VolumeSpread.withVolumes(
-        InitialMetadata.keptIn(
-            RenderedPlan.of(plan, target.version(), target.providers(), target.options().patches()),
-            reader,
-            target),
-        target);
+    return render(plan, false);
+  }
+
+  private RenderedPlan render(ClusterPlan plan, boolean isLast) {
+    Patches patches = target.options().patches();
+    RenderedPlan rendered =
+        isLast
+            ? RenderedPlan.of(plan, target.version(), target.providers(), patches)
+            : RenderedPlan.ofStage(plan, target.version(), target.providers(), patches);
+    return VolumeSpread.withVolumes(InitialMetadata.keptIn(rendered, reader, target), target);
   }
 
   public MeshInspection mesh(RenderedPlan rendered) {

@@ -73,7 +73,7 @@ public final class InitialMetadata {
       return rendered;
     }
     Manifests hashed =
-        KubernetesRenderer.render(
+        KubernetesRenderer.renderStage(
             with(initial, plan, target.providers().json()),
             target.version(),
             target.providers(),

@@ -150,7 +150,15 @@ public final class MigrationPlanner implements StagedChange {
                 .spec(new ClusterRef(spec.get().name(), spec.get().namespaces().kafka())))
         .map(deployed ->
             new KraftMigration(
-                deployed, spec.get(), target.options().transition().holdsBeforeFinalizing()));
+                deployed, spec.get(), target.options().transition().holdsBeforeFinalizing()))
+        .map(migration ->
+            hasPatches(migration) && migration.problems(facts).isEmpty()
+                ? MigrationPatches.addTo(migration, target)
+                : migration);
+  }
+
+  private static boolean hasPatches(KraftMigration migration) {
+    return !migration.deployed().patches().isEmpty() || !migration.wanted().patches().isEmpty();
   }
 
   private ZooKeeperMetadata metadata(ClusterSpec deployed) {

@@ -32,6 +32,13 @@ public record RenderedPlan(ClusterPlan plan, Manifests manifests, List<HasMetada
     return new RenderedPlan(plan, manifests, manifests.objects());
   }
 
+  /** Renders a plan that may lack objects and fields for the patches of its specification. */
+  public static RenderedPlan ofStage(
+      ClusterPlan plan, ServerVersion version, ProviderSource providers, Patches patches) {
+    Manifests manifests = KubernetesRenderer.renderStage(plan, version, providers, patches);
+    return new RenderedPlan(plan, manifests, manifests.objects());
+  }
+
   /** Returns the objects of one class. */
   public <T extends HasMetadata> Stream<T> objects(Class<T> type) {
     return objects.stream().filter(type::isInstance).map(type::cast);

@@ -9,6 +9,7 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
@@ -34,6 +35,7 @@ public final class SpecChanges {
   private static final ObjectReader TREES = new ObjectMapper().reader();
 
   private static final FieldPath TOPICS = FieldPath.of("kafka", "topics");
+  private static final FieldPath PATCHES = FieldPath.of("patches");
   private static final FieldPath LISTENERS = FieldPath.of("listeners");
   private static final FieldPath ALERT_AFTER = FieldPath.of("monitoring", "prometheus", "patience");
 
@@ -117,6 +119,15 @@ public final class SpecChanges {
         leaves.computeIfPresent(
             path, (same, value) -> new Value(value.text(), Value.Type.DURATION));
       }
+      leaves.keySet().removeIf(path -> path.startsWith(PATCHES));
+      spec.patches().stream()
+          .collect(
+              Collectors.groupingBy(
+                  patch -> PATCHES.element(patch.kind() + "/" + patch.name()),
+                  Collectors.flatMapping(
+                      patch -> patch.operations().stream().map(PatchOperation::toString),
+                      Collectors.joining("; "))))
+          .forEach((path, operations) -> leaves.put(path, Value.of(operations)));
       return leaves;
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(

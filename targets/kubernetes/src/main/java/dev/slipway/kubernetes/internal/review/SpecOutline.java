@@ -70,6 +70,7 @@ public final class SpecOutline {
     spec.networkPolicies().ifPresent(restricted::networkPolicies);
     spec.monitoring().ifPresent(restricted::monitoring);
     spec.clients().forEach(restricted::client);
+    spec.patches().forEach(restricted::patch);
     return new SpecChanges(open, restricted.build(), SpecJson.create())
         .changes().lines().stream().filter(line -> Essentials.concernsAccess(path(line)));
   }

@@ -61,6 +61,8 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
         "clients", spec.clients(), List.of(), "Strimzi doesn't authenticate ServiceAccounts");
     refusals.requireAbsent(
         "migration", spec.migration(), "Slipway doesn't migrate clusters under Strimzi");
+    refusals.requireDefault(
+        "patches", spec.patches(), List.of(), "Strimzi's operator creates the objects");
     if (!spec.namespaces().zookeeper().equals(spec.namespaces().kafka())) {
       refusals.add(
           "namespaces.zookeeper",
