@@ -118,7 +118,7 @@ class SpecJsonTest {
       textBlock =
           """
           # properties after the quorum                 | place                    | value               | expectation
-          'kafka': {'brokers': 3}, 'nmae': 'a'          | $.spec.nmae              | unknown property    | annotations, clients, kafka, labels, listeners, mesh, migration, monitoring, name, namespaces, networkPolicies, origin, quorum, security
+          'kafka': {'brokers': 3}, 'nmae': 'a'          | $.spec.nmae              | unknown property    | annotations, clients, kafka, labels, listeners, mesh, migration, monitoring, name, namespaces, networkPolicies, origin, patches, quorum, security
           'kafka': {'brokers': 3, 'versoin': '3'}       | $.spec.kafka.versoin     | unknown property    | brokers, clientPort, image, internalPort, jmx, layout, pinVersion, placement, pod, rackLabel, resources, sasl, settings, storage, topics, version
           'kafka': {'brokers': 'three'}                 | $.spec.kafka.brokers     | "three"             | a whole number
           'kafka': {'brokers': '3'}                     | $.spec.kafka.brokers     | "3"                 | a whole number, without quotes

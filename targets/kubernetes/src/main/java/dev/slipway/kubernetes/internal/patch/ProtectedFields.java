@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -105,7 +104,7 @@ record ProtectedFields(String named, JsonNode rendered, Set<String> variables) {
   private void requireSameEntries(
       JsonNode patched, String map, Predicate<String> isProtected, Rule rule)
       throws PatchException {
-    SortedSet<String> keys = new TreeSet<>();
+    Set<String> keys = new TreeSet<>();
     Stream.of(rendered, patched)
         .flatMap(object -> object.at(map).properties().stream())
         .map(Map.Entry::getKey)
