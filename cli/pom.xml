@@ -14,6 +14,8 @@
 
   <properties>
     <automatic.module.name>dev.slipway.cli</automatic.module.name>
+    <!-- For sources without Git. .ci/release passes the commit. -->
+    <git.commit.id.full>unknown</git.commit.id.full>
   </properties>
 
   <dependencies>
@@ -35,6 +37,21 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-strimzi</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.slipway</groupId>
+          <artifactId>slipway-kubernetes</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-backup</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
@@ -114,7 +131,38 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <version>10.0.1</version>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <goals>
+              <goal>revision</goal>
+            </goals>
+            <configuration>
+              <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
+              <commitIdGenerationMode>full</commitIdGenerationMode>
+              <includeOnlyProperties>
+                <includeOnlyProperty>^git.commit.id.full$</includeOnlyProperty>
+              </includeOnlyProperties>
+              <failOnNoGitDirectory>false</failOnNoGitDirectory>
+              <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>

@@ -1,5 +1,6 @@
 package dev.slipway.cli;
 
+import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
@@ -14,9 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The client of the Kubernetes cluster that the flags and the environment select. */
 final class Connection implements AutoCloseable {
-  private static final String KUBECONFIG = "--kubeconfig";
-  private static final String CONTEXT = "--context";
-  private static final String NAMESPACE = "--namespace";
+  static final String KUBECONFIG = "--kubeconfig";
+  static final String CONTEXT = "--context";
+  static final String NAMESPACE = "--namespace";
   private static final String TIMEOUT = "--timeout";
 
   private final Invocation call;
@@ -74,6 +75,17 @@ final class Connection implements AutoCloseable {
           "%s has its brokers in namespace %s, but -n is %s.".formatted(file.name(), own, asked),
           "leave out -n, or set `namespaces: {kafka: " + asked + "}` in the file");
     }
+    call.spelling().setCluster(file.spec().name(), own);
+    if (!call.arguments().contains(SpecFile.STANDARD_INPUT)) {
+      call.spelling().setFile(file.name());
+    }
+    return open(call);
+  }
+
+  /** Connects for the cluster that the argument names. */
+  static Connection openForName(Invocation call) {
+    String name = call.arguments().get(0);
+    call.spelling().setCluster(name, call.text(NAMESPACE).orElse(name));
     return open(call);
   }
 
@@ -147,7 +159,7 @@ final class Connection implements AutoCloseable {
     return TargetFlags.apply(call, plain)
         .progress(event -> {
           if (!event.phase().equals("skipped") || skipped.add(event.message())) {
-            call.streams().err().println(Messages.spell(event.toString()));
+            call.streams().err().println(event.toString());
           }
         });
   }
@@ -159,6 +171,16 @@ final class Connection implements AutoCloseable {
 
   String namespace() {
     return call.text(NAMESPACE).orElse(name());
+  }
+
+  /** Connects to the cluster that the argument names. */
+  KubernetesDeployment attach() {
+    return target().attach(name(), namespace());
+  }
+
+  /** Prints where a change of the cluster that the argument names would be made. */
+  void announce() {
+    announce(name(), namespace());
   }
 
   /** Prints where a change would be made. */

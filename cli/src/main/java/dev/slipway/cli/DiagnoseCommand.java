@@ -18,9 +18,8 @@ final class DiagnoseCommand implements Subcommand {
 
   @Override
   public ExitCode run(Invocation call) {
-    try (Connection connection = Connection.open(call);
-        KubernetesDeployment cluster =
-            connection.target().attach(connection.name(), connection.namespace())) {
+    try (Connection connection = Connection.openForName(call);
+        KubernetesDeployment cluster = connection.attach()) {
       Diagnosis diagnosis = cluster.diagnose();
       Results.print(call, diagnosis);
       return diagnosis.isHealthy()

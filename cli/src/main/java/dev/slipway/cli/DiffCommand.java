@@ -1,10 +1,13 @@
 package dev.slipway.cli;
 
+import dev.slipway.kubernetes.advice.WaysIn;
 import dev.slipway.kubernetes.change.Changes;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints the changes that a file would make, and their approval. */
 final class DiffCommand implements Subcommand {
+  static final String EXPOSURES = "--check-exposures";
+
   @Override
   public void describe(CommandSpec command) {
     Flags.describe(
@@ -15,7 +18,11 @@ final class DiffCommand implements Subcommand {
     command
         .addPositional(Flags.file())
         .addOption(Flags.output(Results.TEXT, "markdown", "html", Results.JSON))
-        .addOption(Flags.flag(Results.EXPLAIN, "List all steps, and shorten no list."))
+        .addOption(Results.explain())
+        .addOption(
+            Flags.flag(
+                EXPOSURES,
+                "Print which exposures work in this Kubernetes cluster, in place of the diff."))
         .addOption(RiskApproval.option());
     Connection.addFlagsForFile(command);
     TargetFlags.addForChanges(command);
@@ -26,6 +33,11 @@ final class DiffCommand implements Subcommand {
     SpecFile file = SpecFile.read(call.arguments().get(0), call);
     try (Connection connection = Connection.open(call, file)) {
       connection.announce(file.spec().name(), file.spec().namespaces().kafka());
+      if (call.has(EXPOSURES)) {
+        WaysIn exposures = file.planning(connection.target()::checkExposures);
+        Results.print(call, exposures);
+        return ExitCode.SUCCESS;
+      }
       Changes changes = file.diff(connection.target());
       Results.print(call, changes);
       ExitCode code = ExitCode.of(changes);

@@ -14,7 +14,7 @@ final class Failures {
 
   static ExitCode print(Throwable failure, PrintWriter err) {
     if (failure instanceof ProvisioningException known) {
-      err.println("error [" + known.code() + "]: " + Messages.spell(message(known)));
+      err.println("error [" + known.code() + "]: " + message(known));
 
       return ExitCode.ofFailure(known.isRetryable());
     }
@@ -23,7 +23,7 @@ final class Failures {
     } else if (failure instanceof IllegalArgumentException
         || failure instanceof IllegalStateException
         || failure instanceof UncheckedIOException) {
-      err.println("error: " + Messages.spell(message(failure)));
+      err.println("error: " + message(failure));
     } else if (failure instanceof ServiceConfigurationError || failure instanceof LinkageError) {
       err.println(
           "error: A class can't be loaded: "

@@ -1,10 +1,8 @@
 package dev.slipway.cli;
 
+import dev.slipway.core.json.SpecJson;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -15,9 +13,6 @@ import picocli.CommandLine.TypeConversionException;
 final class Flags {
   static final String OUTPUT = "--output";
   static final String DETAILED_EXIT_CODE = "--detailed-exitcode";
-
-  private static final Pattern DURATION =
-      Pattern.compile("(?=.)(?:(\\d{1,6})h)?(?:(\\d{1,6})m)?(?:(\\d{1,9})s)?");
 
   private Flags() {}
 
@@ -41,6 +36,16 @@ final class Flags {
         .required(true)
         .type(String.class)
         .description(description);
+  }
+
+  /** Returns a parameter that takes all arguments from an index on. */
+  static PositionalParamSpec.Builder arguments(int first, String label, String description) {
+    return argument(label, description).index(first + "..*").arity("1..*").type(String[].class);
+  }
+
+  /** Returns the folder after the name of a cluster. */
+  static PositionalParamSpec folder(String description) {
+    return argument("FOLDER", description).index("1").build();
   }
 
   static OptionSpec flag(String name, String description) {
@@ -83,17 +88,10 @@ final class Flags {
   }
 
   private static Duration parseDuration(String text) {
-    Matcher parts = DURATION.matcher(text);
-    Duration sum = Duration.ZERO;
-    List<ChronoUnit> units = List.of(ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS);
-    for (int i = 0; parts.matches() && i < units.size(); i++) {
-      String number = parts.group(i + 1);
-      sum = number == null ? sum : sum.plus(Long.parseLong(number), units.get(i));
+    try {
+      return SpecJson.readDuration(text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
     }
-    if (sum.isZero()) {
-      throw new TypeConversionException(
-          "'" + text + "' (expected: a positive time, such as 90s, 10m or 1h30m)");
-    }
-    return sum;
   }
 }

@@ -11,7 +11,12 @@ import picocli.CommandLine.ParseResult;
  * @param parsed the arguments of the subcommand
  * @param json the reader of specifications, with the kinds of plug-ins
  */
-record Invocation(ParseResult parsed, Streams streams, Cancellation cancellation, SpecJson json) {
+record Invocation(
+    ParseResult parsed,
+    Streams streams,
+    Cancellation cancellation,
+    SpecJson json,
+    CommandSpelling spelling) {
   /** Returns the value of a flag, if it was passed. */
   <T> Optional<T> value(String flag, Class<T> type) {
     return Optional.ofNullable(parsed.matchedOption(flag))
@@ -33,7 +38,12 @@ record Invocation(ParseResult parsed, Streams streams, Cancellation cancellation
 
   /** Returns the files or the name. */
   List<String> arguments() {
-    return parsed.commandSpec().positionalParameters().get(0).stringValues();
+    return arguments(0);
+  }
+
+  /** Returns the values of a positional parameter. */
+  List<String> arguments(int parameter) {
+    return parsed.commandSpec().positionalParameters().get(parameter).stringValues();
   }
 
   /** Returns the value of {@code -o}. */

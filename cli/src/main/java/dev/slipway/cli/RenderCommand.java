@@ -1,7 +1,6 @@
 package dev.slipway.cli;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.json.SpecDocument;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.Severity;
@@ -14,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class RenderCommand implements Subcommand {
   private static final String VERSION = "--kube-version";
   private static final String DEFAULT_VERSION = "1.36";
-  private static final String CLUSTER_ID = "--cluster-id";
+  static final String CLUSTER_ID = "--cluster-id";
 
   @Override
   public void describe(CommandSpec command) {
@@ -48,14 +47,9 @@ final class RenderCommand implements Subcommand {
             .filter(problem -> problem.severity() == Severity.WARNING)
             .toList();
     if (!warnings.isEmpty()) {
-      call.streams().err().println(Messages.of(file, warnings));
+      call.streams().err().println(file.describe(warnings));
     }
-    String yaml = manifests.toYaml();
-    // Only the leading comment has advice.
-    int objects = Math.max(0, yaml.indexOf("\n---\n"));
-    call.streams()
-        .out()
-        .print(SpecDocument.spell(yaml.substring(0, objects)) + yaml.substring(objects));
+    call.streams().out().print(manifests.toYaml());
     return ExitCode.SUCCESS;
   }
 }

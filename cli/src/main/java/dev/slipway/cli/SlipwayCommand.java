@@ -16,16 +16,26 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses the arguments, runs their subcommand, and turns its failure into an exit code. */
 final class SlipwayCommand {
-  private static final List<String> NAMES =
+  static final List<String> NAMES =
       List.of(
           "validate",
           "render",
+          "import",
           "diff",
           "apply",
+          "list",
+          "get",
           "status",
           "verify",
           "diagnose",
           "maintain",
+          "restart",
+          "rebalance",
+          "recover",
+          "backup",
+          "restore",
+          "delete-topics",
+          "delete",
           "completion");
 
   private final Streams streams;
@@ -46,12 +56,22 @@ final class SlipwayCommand {
     return switch (name) {
       case "validate" -> new ValidateCommand();
       case "render" -> new RenderCommand();
+      case "import" -> new ImportCommand();
       case "diff" -> new DiffCommand();
       case "apply" -> new ApplyCommand();
+      case "list" -> new ListCommand();
+      case "get" -> new GetCommand();
       case "status" -> new StatusCommand();
       case "verify" -> new VerifyCommand();
       case "diagnose" -> new DiagnoseCommand();
       case "maintain" -> new MaintainCommand();
+      case "restart" -> new RestartCommand();
+      case "rebalance" -> new RebalanceCommand();
+      case "recover" -> new RecoverCommand();
+      case "backup" -> new BackupCommand();
+      case "restore" -> new RestoreCommand();
+      case "delete-topics" -> new DeleteTopicsCommand();
+      case "delete" -> new DeleteCommand();
       default -> new CompletionCommand();
     };
   }
@@ -101,14 +121,27 @@ final class SlipwayCommand {
     Optional<ClassLoader> plugIns =
         PlugIns.loader(Optional.ofNullable(parsed.matchedOptionValue(PlugIns.FLAG, null)));
     plugIns.ifPresent(Thread.currentThread()::setContextClassLoader);
-    return subcommand(parsed.commandSpec().name())
-        .run(
-            new Invocation(
-                parsed, streams, cancellation, plugIns.map(SpecJson::of).orElseGet(builtIn::join)));
+    CommandSpelling spelling = new CommandSpelling(parsed);
+    return spelling
+        .toSpelling()
+        .applyTo(() ->
+            subcommand(parsed.commandSpec().name())
+                .run(
+                    new Invocation(
+                        parsed,
+                        streams,
+                        cancellation,
+                        plugIns.map(SpecJson::of).orElseGet(builtIn::join),
+                        spelling)));
   }
 
-  private CommandLine commandLine(List<String> names) {
-    CommandSpec root = command().name("slipway");
+  CommandLine commandLine(List<String> names) {
+    CommandSpec root = command().name("slipway").versionProvider(Version::lines);
+    root.addOption(
+        OptionSpec.builder("--version")
+            .versionHelp(true)
+            .description("Print the version and the commit.")
+            .build());
     Flags.describe(
         root,
         "Runs Kafka on Kubernetes, from a specification in YAML or JSON.",

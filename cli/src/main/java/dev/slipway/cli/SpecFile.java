@@ -4,6 +4,7 @@ import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.json.SpecDocument;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.KubernetesResources;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,8 +49,7 @@ record SpecFile(String name, SpecDocument document) {
       throw new InvalidException(
           Stream.concat(
                   e.mistakes().stream().map(MalformedSpecException::getMessage),
-                  e.problems(KubernetesResources::problems).stream()
-                      .map(problem -> Messages.withFlags(problem.toString())))
+                  e.problems(KubernetesResources::problems).stream().map(Problem::toString))
               .map(finding -> name + ": " + finding)
               .collect(Collectors.joining("\n")));
     }
@@ -64,12 +65,12 @@ record SpecFile(String name, SpecDocument document) {
     return file;
   }
 
-  private static String input(Streams streams) {
+  static String input(Streams streams) {
     try {
       byte[] bytes = streams.in().readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         throw new CommandException(
-            "The standard input has more than 32 MiB.", "pass one specification");
+            "The standard input has more than 32 MiB.", "pass a smaller document");
       }
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (IOException e) {
@@ -87,7 +88,7 @@ record SpecFile(String name, SpecDocument document) {
     try {
       return call.apply(spec());
     } catch (InvalidPlanException e) {
-      throw new InvalidException(Messages.of(this, e.problems()));
+      throw new InvalidException(describe(e.problems()));
     }
   }
 
@@ -95,5 +96,12 @@ record SpecFile(String name, SpecDocument document) {
   Changes diff(KubernetesTarget target) {
     Changes changes = planning(target::diff);
     return new Changes(changes.steps(), changes.summary(), document.locate(changes.warnings()));
+  }
+
+  /** Returns the problems of this file, each with its name, line and fix. */
+  String describe(List<Problem> problems) {
+    return document.locate(problems).stream()
+        .map(problem -> name + ": " + problem)
+        .collect(Collectors.joining("\n"));
   }
 }

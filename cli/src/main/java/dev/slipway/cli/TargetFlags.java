@@ -12,17 +12,17 @@ import picocli.CommandLine.Model.CommandSpec;
  * {@code --finalize} leaves out {@code keepHold()}.
  */
 final class TargetFlags {
-  private static final String HOLD = "--hold-before-finalizing";
-  private static final String FINALIZE = "--finalize";
-  private static final String UNDO = "--undo-manual-changes";
+  static final String HOLD = "--hold-before-finalizing";
+  static final String FINALIZE = "--finalize";
+  static final String UNDO = "--undo-manual-changes";
   private static final String THROTTLE = "--throttle-replication";
-  private static final String KEEP = "--keep-old-listeners-for";
-  private static final String DELETE = "--delete-emptied-volumes";
-  private static final String DISCARD = "--discard-metadata-differences";
-  private static final String FORCE = "--force-conflicts";
-  private static final String DOMAIN = "--cluster-domain";
+  static final String KEEP = "--keep-old-listeners-for";
+  static final String DELETE = "--delete-emptied-volumes";
+  static final String DISCARD = "--discard-metadata-differences";
+  static final String FORCE = "--force-conflicts";
+  static final String DOMAIN = "--cluster-domain";
   private static final String PORTS = "--node-ports";
-  private static final String READY = "--ready-within";
+  static final String READY = "--ready-within";
   private static final Pattern RANGE = Pattern.compile("(\\d{1,5})-(\\d{1,5})");
 
   private TargetFlags() {}
@@ -40,12 +40,6 @@ final class TargetFlags {
                     "Undo the manual changes of topic/NAME, user/NAME or brokers, also if that deletes records or ends a lock-out. Repeat the flag for more names.")
                 .type(String[].class)
                 .build())
-        .addOption(
-            Flags.text(
-                    THROTTLE,
-                    "SIZE",
-                    "Limit each broker's moves of partitions, such as to 50Mi a second.")
-                .build())
         .addOption(Flags.duration(KEEP, "Keep a replaced exposure open for this time."))
         .addOption(Flags.flag(DELETE, "Delete the volumes of removed brokers."))
         .addOption(
@@ -54,7 +48,17 @@ final class TargetFlags {
         .addOption(
             Flags.text(DOMAIN, "DOMAIN", "The DNS domain of the Kubernetes cluster.").build())
         .addOption(Flags.text(PORTS, "FIRST-LAST", "The range of NodePorts.").build());
+    addThrottle(command);
     addLimit(command);
+  }
+
+  static void addThrottle(CommandSpec command) {
+    command.addOption(
+        Flags.text(
+                THROTTLE,
+                "SIZE",
+                "Limit each broker's moves of partitions, such as to 50Mi a second.")
+            .build());
   }
 
   static void addLimit(CommandSpec command) {

@@ -44,7 +44,7 @@ final class ValidateCommand implements Subcommand {
   private static boolean isValid(SpecFile file, PrintWriter out) {
     List<Problem> problems = KubernetesResources.problems(file.spec());
     if (!problems.isEmpty()) {
-      out.println(Messages.of(file, problems));
+      out.println(file.describe(problems));
     }
     boolean isValid = problems.stream().noneMatch(one -> one.severity() == Severity.ERROR);
     if (isValid) {

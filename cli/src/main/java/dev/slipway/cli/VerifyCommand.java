@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Verifies a cluster, and prints the report. */
 final class VerifyCommand implements Subcommand {
-  private static final String WITHIN = "--within";
+  static final String WITHIN = "--within";
 
   @Override
   public void describe(CommandSpec command) {
@@ -23,17 +23,13 @@ final class VerifyCommand implements Subcommand {
 
   @Override
   public ExitCode run(Invocation call) {
-    try (Connection connection = Connection.open(call);
-        KubernetesDeployment cluster =
-            connection.target().attach(connection.name(), connection.namespace())) {
+    try (Connection connection = Connection.openForName(call);
+        KubernetesDeployment cluster = connection.attach()) {
       VerificationReport report =
           call.value(WITHIN, Duration.class).map(cluster::verify).orElseGet(cluster::verify);
       call.streams()
           .out()
-          .println(
-              call.format().equals(Results.JSON)
-                  ? report.toJson()
-                  : Messages.spell(report.toString()));
+          .println(call.format().equals(Results.JSON) ? report.toJson() : report.toString());
       return report.passed() ? ExitCode.SUCCESS : ExitCode.RETRYABLE;
     }
   }

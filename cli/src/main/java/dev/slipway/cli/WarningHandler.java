@@ -30,7 +30,7 @@ final class WarningHandler extends Handler {
     if (logger.startsWith("dev.slipway.")
         && !logger.equals("dev.slipway.warnings")
         && !logger.endsWith(".ProgressTracker")) {
-      err.println("warning: " + Messages.spell(String.valueOf(warning.getMessage())));
+      err.println("warning: " + String.valueOf(warning.getMessage()));
     }
   }
 

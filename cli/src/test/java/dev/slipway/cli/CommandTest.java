@@ -24,9 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
 
 /** Tests the subcommands that need no cluster, and the errors before a connection. */
 class CommandTest {
@@ -79,6 +80,35 @@ class CommandTest {
   }
 
   @Test
+  void importsFileThatIsValid() throws IOException {
+    String kafka =
+        """
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: %s}
+        spec:
+          kafka: {replicas: 1, storage: {type: ephemeral}, listeners: [{name: a, port: 9092, type: internal, tls: false}]}
+          zookeeper: {replicas: 1, storage: {type: ephemeral}}
+          cruiseControl: {}
+        """;
+    String both = file("both.yaml", kafka.formatted("a") + "---\n" + kafka.formatted("b"));
+
+    Shell.Result result = run(kafka.formatted("b"), "import", "-").assertCode(0);
+
+    assertThat(result.err()).contains("omission: ", "cruiseControl");
+    run(result.out(), "validate", "-").assertCode(0);
+    assertThat(run("", "import", both, "--cluster", "b").assertCode(0).out()).contains("name: b");
+    assertThat(run("", "import", both).assertCode(1).out()).isEmpty();
+    assertThat(run("", "import", both, "-").assertCode(1).err()).contains("can't be combined");
+  }
+
+  @Test
+  void printsVersionAndCommit() {
+    assertThat(run("", "--version").assertCode(0).out())
+        .matches("slipway \\d\\S+ \\(commit ([0-9a-f]{40}|unknown)\\)\\R");
+  }
+
+  @Test
   void rendersNothingOfInvalidPlan() {
     Shell.Result result =
         run(START + "  kafka: {brokers: 1, topics: [{name: a, replicas: 2}]}\n", "render", "-")
@@ -108,7 +138,7 @@ class CommandTest {
           diff | Missing required parameter: 'FILE'
           diff - -o yaml | 'yaml' (expected: text, markdown, html, json)
           diff - -n shop | has its brokers in namespace orders, but -n is shop
-          apply - --timeout 10 | '10' (expected: a positive time
+          apply - --timeout 10 | '10' (expected: a number with the unit
           apply - --accept-risk irreversible,all | 'all' (expected: irreversible
           apply - --accept-risk irreversible --approval 0a | leave out --approval or --accept-risk
           status orders --kubeconfig missing | missing doesn't exist
@@ -133,11 +163,10 @@ class CommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"validate", "render", "diff", "apply", "status", "verify", "diagnose", "maintain"})
+  @FieldSource("dev.slipway.cli.SlipwayCommand#NAMES")
   void hasHelpWithExamples(String name) {
     assertThat(run("", name, "--help").assertCode(0).out())
-        .contains("Examples:", "  slipway " + name);
+        .contains("Examples:", "slipway " + name);
     assertThat(run("", "--help").assertCode(0).out()).contains("  " + name + " ");
   }
 
@@ -158,7 +187,6 @@ class CommandTest {
         .allSatisfy(method -> {
           String flag = "--" + method.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
           assertThat(help).contains(flag);
-          assertThat(Messages.spell(method.getName() + "(...)")).isEqualTo(flag);
         });
   }
 
@@ -186,12 +214,14 @@ class CommandTest {
               Map.entry("--cluster-domain=example.net", plain.clusterDomain("example.net")),
               Map.entry("--node-ports=20000-22767", plain.nodePorts(20_000, 22_767)))
           .forEach((flag, expected) -> {
+            ParseResult parsed = new CommandLine(command).parseArgs(flag);
             Invocation call =
                 new Invocation(
-                    new CommandLine(command).parseArgs(flag),
+                    parsed,
                     Streams.standard(),
                     new Cancellation(),
-                    SpecJson.create());
+                    SpecJson.create(),
+                    new CommandSpelling(parsed));
             assertThat(TargetFlags.apply(call, plain))
                 .as(flag)
                 .isEqualTo(flag.equals("--finalize") ? expected : expected.keepHold());

@@ -105,7 +105,7 @@ class SpecJsonTest {
             "line 4, $.spec.listeners[0].exposure.kind: \"balloon\" (expected: one of"
                 + " cluster-ip-per-broker, external-names, given, host-port,"
                 + " load-balancer-per-broker, node-port-per-broker, port-forward, shared-node-port,"
-                + " tls-passthrough; exposures come with the artifact dev.slipway:slipway-exposure)");
+                + " tls-passthrough; other exposures need an artifact such as \"dev.slipway:slipway-exposure\")");
   }
 
   @Test

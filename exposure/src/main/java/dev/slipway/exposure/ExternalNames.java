@@ -101,7 +101,7 @@ public final class ExternalNames implements ExposureSpec {
   private ExternalNames with(BootstrapAlias alias) {
     if (bootstraps.stream().anyMatch(specified -> specified.name().equals(alias.name()))) {
       throw new IllegalStateException(
-          "externalNames() has the bootstrap name " + alias.name() + " twice. Set it only once.");
+          "The exposure has the bootstrap name " + alias.name() + " twice. Set it only once.");
     }
     return new ExternalNames(
         namespace, Stream.concat(bootstraps.stream(), Stream.of(alias)).toList());

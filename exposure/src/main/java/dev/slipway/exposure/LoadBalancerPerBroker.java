@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ExposureNeeds;
@@ -153,15 +154,25 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
         number -> ExposureValidation.requirePort("first port of the load balancers", number));
     if (local && sharing.equals(Optional.of(AddressSharing.METALLB))) {
       throw new IllegalStateException(
-          "local() can't be combined with sharing(METALLB). MetalLB shares no address among Services with externalTrafficPolicy Local that select different pods."
-              + "\n  fix: remove local() or sharing(...)");
+          Option.LOCAL
+              + " can't be combined with "
+              + Option.SHARING.with(AddressSharing.METALLB)
+              + ". MetalLB shares no address among Services with externalTrafficPolicy Local that select different pods.\n  fix: remove "
+              + Option.LOCAL
+              + " or "
+              + Option.SHARING);
     }
     if (sharing.isPresent() && port.isPresent()) {
       throw new IllegalStateException(
-          "port("
-              + port.getAsInt()
-              + ") can't be combined with sharing(...). Brokers that share an address need different ports."
-              + "\n  fix: replace port(...) with from(...), or remove port(...)");
+          Option.PORT.with(port.getAsInt())
+              + " can't be combined with "
+              + Option.SHARING
+              + ". Brokers that share an address need different ports.\n  fix: replace "
+              + Option.PORT
+              + " with "
+              + Option.FROM
+              + ", or remove "
+              + Option.PORT);
     }
   }
 
@@ -179,16 +190,24 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
                 + HOST
                 + " in '"
                 + value
-                + "', but the brokers have no host names."
-                + "\n  fix: call hostTemplate(...) or hosts(...) before brokerAnnotation(...)");
+                + "', but the brokers have no host names.\n  fix: set "
+                + Option.HOST_TEMPLATE
+                + " or "
+                + Option.HOSTS
+                + " before "
+                + Option.BROKER_ANNOTATION);
       }
     });
     if (!hasBootstrap() && !bootstrapAnnotations.isEmpty()) {
       throw new IllegalStateException(
           "bootstrapAnnotation "
               + String.join(", ", bootstrapAnnotations.keySet())
-              + " needs a bootstrap load balancer."
-              + "\n  fix: call withBootstrap() or bootstrap(...) before bootstrapAnnotation(...)");
+              + " needs a bootstrap load balancer.\n  fix: set "
+              + Option.WITH_BOOTSTRAP
+              + " or "
+              + Option.BOOTSTRAP
+              + " before "
+              + Option.BOOTSTRAP_ANNOTATION);
     }
     if (hasBootstrap() && from.isPresent()) {
       ExposureValidation.requirePort("port of the bootstrap load balancer", from.getAsInt() - 1);
@@ -278,7 +297,11 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
               + HostOptions.describe(before)
               + " and to "
               + HostOptions.describe(source)
-              + ". Call either hosts(...) or hostTemplate(...), and only once.");
+              + ". Call either "
+              + Option.HOSTS
+              + " or "
+              + Option.HOST_TEMPLATE
+              + ", and only once.");
     });
     return with(draft -> draft.host = Optional.of(source));
   }

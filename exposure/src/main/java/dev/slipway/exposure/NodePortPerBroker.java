@@ -3,6 +3,7 @@ package dev.slipway.exposure;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
@@ -164,7 +165,15 @@ public final class NodePortPerBroker implements ExposureSpec {
               + HostOptions.describe(given)
               + " and to "
               + HostOptions.describe(source)
-              + ". Call only one of host(...), hosts(...), hostTemplate(...) and prefer(...), and only once.");
+              + ". Call only one of "
+              + Option.HOST
+              + ", "
+              + Option.HOSTS
+              + ", "
+              + Option.HOST_TEMPLATE
+              + " and "
+              + Option.PREFER
+              + ", and only once.");
     });
     return new NodePortPerBroker(from, Optional.of(source), bootstrapPort);
   }

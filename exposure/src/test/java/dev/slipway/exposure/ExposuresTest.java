@@ -263,7 +263,7 @@ class ExposuresTest {
             "port of the old bootstrap name: 0 (expected: 1-65535)"),
         refusal(
             () -> externalNames("shop").bootstrap("old-kafka").bootstrap("old-kafka", 9_092),
-            "externalNames() has the bootstrap name old-kafka twice. Set it only once."),
+            "The exposure has the bootstrap name old-kafka twice. Set it only once."),
         refusal(() -> portForward().from(0), "first forwarded port: 0 (expected: 1-65535)"),
         refusal(
             () -> portForward().from(19_092).from(19_093),

@@ -22,7 +22,7 @@ public record BackupProgress(
     @JdkValue Duration left) {
   @Override
   public String toString() {
-    String size = size(bytes);
+    String size = Quantities.bytes(bytes);
     if (offsets >= allOffsets) {
       return "Copied records: 100 %% (%s) in %s".formatted(size, Quantities.elapsed(elapsed));
     }
@@ -31,9 +31,5 @@ public record BackupProgress(
             100 * offsets / Math.max(1, allOffsets),
             size,
             Quantities.duration(Duration.ofSeconds(Math.max(1, left.toSeconds()))));
-  }
-
-  static String size(long bytes) {
-    return bytes < (1 << 20) ? ((bytes + 1023) >> 10) + " KiB" : (bytes >> 20) + " MiB";
   }
 }

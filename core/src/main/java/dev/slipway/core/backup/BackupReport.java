@@ -26,7 +26,7 @@ public record BackupReport(int topics, long records, long bytes, int groups, Lis
             .formatted(
                 Quantities.count(records, "record"),
                 Quantities.count(topics, "topic"),
-                BackupProgress.size(bytes),
+                Quantities.bytes(bytes),
                 Quantities.count(groups, "consumer group"))
         + ShortList.lines("\n  note  ", notes, notes.size());
   }

@@ -2,6 +2,7 @@ package dev.slipway.core.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.slipway.core.advice.Operation;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,7 @@ final class Envelope {
       throw new MalformedSpecException(
           "$." + VERSION,
           JsonPath.text(root.path(VERSION)),
-          '"'
-              + SpecJson.API_VERSION
-              + "\"; read Strimzi's resources with StrimziResources.read of slipway-strimzi");
+          '"' + SpecJson.API_VERSION + "\"; read Strimzi's resources with " + Operation.IMPORT);
     }
     if (root.path("kind").asText().endsWith("List")) {
       root.path("items").forEach(Envelope::refuseStrimzi);

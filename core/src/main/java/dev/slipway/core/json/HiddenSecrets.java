@@ -3,6 +3,8 @@ package dev.slipway.core.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.slipway.core.model.PatchOperation;
+import dev.slipway.core.model.PatchSpec;
 import dev.slipway.core.model.Secrets;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,7 +13,16 @@ import java.util.function.Predicate;
 final class HiddenSecrets {
   private HiddenSecrets() {}
 
-  static void hide(JsonNode spec) {
+  static void hide(JsonNode spec, List<PatchSpec> patches) {
+    for (int patch = 0; patch < patches.size(); patch++) {
+      List<PatchOperation> operations = patches.get(patch).operations();
+      for (int i = 0; i < operations.size(); i++) {
+        if (operations.get(i).mayHaveSecret()) {
+          ((ObjectNode) spec.path("patches").path(patch).path("operations").path(i))
+              .put("value", Secrets.MASK);
+        }
+      }
+    }
     JsonNode kafka = spec.path("kafka");
     for (JsonNode nodes : List.of(spec.path("quorum"), spec.at("/migration/controllers"), kafka)) {
       mask(nodes.path("settings"), Secrets::isSecret);

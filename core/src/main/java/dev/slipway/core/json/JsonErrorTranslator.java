@@ -11,6 +11,9 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.PropertyForm;
 import dev.slipway.core.internal.builder.BuilderStateException;
 import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.internal.text.BooleanWords;
@@ -229,11 +232,11 @@ final class JsonErrorTranslator {
     if (type == Toleration.class && name.equals("operator")) {
       return ofOperator(place, object, known);
     }
-    Optional<DslNames.Form> form = DslNames.among(name, known);
+    Optional<PropertyForm> form = Option.formAmong(name, known);
     return new MalformedSpecException(
             place.toString(),
             "unknown property",
-            form.map(one -> one.describe() + ", for " + name + " of the DSL")
+            form.map(one -> one.describe() + ", in place of " + name)
                 .orElseGet(() -> String.join(", ", known)))
         .with(new Remedy.Renaming(form, known));
   }
@@ -304,9 +307,11 @@ final class JsonErrorTranslator {
     String known = kinds.known(base);
     String artifact =
         base == MeshSpec.class
-            ? "; a mesh comes with an artifact dev.slipway:slipway-mesh-…"
+            ? "; other meshes need "
+                + Operation.PLUG_INS.naming(List.of("dev.slipway:slipway-mesh-istio"))
             : base == ExposureSpec.class
-                ? "; exposures come with the artifact dev.slipway:slipway-exposure"
+                ? "; other exposures need "
+                    + Operation.PLUG_INS.naming(List.of("dev.slipway:slipway-exposure"))
                 : "";
     return (known.isEmpty() ? "a kind on the class path, but none was found" : "one of " + known)
         + artifact;

@@ -3,6 +3,7 @@ package dev.slipway.core.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.advice.PropertyForm;
 import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.json.EditedTree.Position;
 import dev.slipway.core.model.ClusterSpec;
@@ -193,11 +194,11 @@ final class MistakeSearch {
     Optional<String> meant =
         renaming
             .form()
-            .map(DslNames.Form::property)
+            .map(PropertyForm::property)
             .or(() -> new NameSuggestion(renaming.known()).to(written));
     if (meant.isPresent() && !object.has(meant.get())) {
       String name = meant.get();
-      boolean hasSameForm = renaming.form().map(DslNames.Form::describe).orElse(name).equals(name);
+      boolean hasSameForm = renaming.form().map(PropertyForm::describe).orElse(name).equals(name);
       if (!hasSameForm && name.equals("quorum") && property.node() instanceof ObjectNode quorum) {
         quorum.putIfAbsent("kind", quorum.textNode(written));
         hasSameForm = true;

@@ -1,5 +1,6 @@
 package dev.slipway.core.json;
 
+import dev.slipway.core.advice.Spelling;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.PodSpec;
@@ -27,7 +28,7 @@ record PartialDocument(
   List<Problem> problems(Function<ClusterSpec, List<Problem>> check) {
     List<Problem> found;
     try {
-      found = check.apply(guarded());
+      found = Spelling.withProperties(() -> check.apply(guarded()));
     } catch (InvalidPlanException e) {
       found = e.problems();
     }

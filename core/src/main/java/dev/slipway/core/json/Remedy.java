@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.slipway.core.internal.advice.PropertyForm;
 import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.internal.text.Durations;
 import dev.slipway.core.internal.text.Quantities;
@@ -36,7 +37,7 @@ sealed interface Remedy {
    *
    * @param known the properties that it may stand for
    */
-  record Renaming(Optional<DslNames.Form> form, List<String> known) implements Remedy {}
+  record Renaming(Optional<PropertyForm> form, List<String> known) implements Remedy {}
 
   /** The addition of examples for required properties. */
   record Addition(List<RequiredAttribute> missing) implements Remedy {}

@@ -1,6 +1,7 @@
 package dev.slipway.core.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.advice.Spelling;
 import dev.slipway.core.internal.text.DocumentPlaces;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSpec;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * SpecJson json = SpecJson.create();
  * SpecDocument document = json.readDocument(json.write(spec));
- * document.locate(KubernetesResources.problems(document.spec())).forEach(System.out::println);
+ * document.check(KubernetesResources::problems).forEach(System.out::println);
  * }</pre>
  *
  * <p>Immutable and safe for use by several threads.
@@ -48,7 +49,19 @@ public final class SpecDocument {
   }
 
   /**
-   * Returns errors and warnings of the specification in the spelling of this document. A place
+   * Checks the specification, and returns its errors and warnings in the spelling of this document.
+   * They are {@linkplain #locate located}, and their fixes name properties: {@code add
+   * secured(...)} becomes {@code add `security`}.
+   *
+   * @param check returns the problems of a specification, such as {@code
+   *     KubernetesResources::problems}
+   */
+  public List<Problem> check(Function<ClusterSpec, List<Problem>> check) {
+    return locate(Spelling.withProperties(() -> check.apply(spec)));
+  }
+
+  /**
+   * Returns errors and warnings of the specification with their places in this document. A place
    * begins with its line, as in {@code line 7, quorum.storage}. For a property that the document
    * lacks, it is the line of the nearest parent.
    */
@@ -67,18 +80,10 @@ public final class SpecDocument {
               problem.severity(),
               (line == null ? "" : "line " + line + ", ") + places.get(i),
               problem.value(),
-              spell(problem.expectation()),
-              spell(problem.fix())));
+              problem.expectation(),
+              problem.fix()));
     }
     return List.copyOf(located);
-  }
-
-  /**
-   * Returns a message of Slipway with the properties of documents in the place of calls of the DSL:
-   * {@code add secured()} becomes {@code add `security`}.
-   */
-  public static String spell(String message) {
-    return DslCalls.rewrite(message);
   }
 
   /** Returns the JSON path of a place, or of its nearest parent in the document. */

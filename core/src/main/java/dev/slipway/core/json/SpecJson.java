@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dev.slipway.core.internal.text.Durations;
 import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.loading.ProviderSearch;
@@ -30,6 +31,7 @@ import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.PodSpec;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.SpecKind;
@@ -40,6 +42,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -137,14 +140,32 @@ public final class SpecJson {
 
   /**
    * Writes a specification like {@link #writeYaml}, with {@code (hidden)} in place of each secret
-   * setting, environment variable and password. Every target refuses such a value.
+   * setting, environment variable and password, and of each value of a patch that may be secret.
+   * Every target refuses such a value.
    *
    * @throws MalformedSpecException if the type of the mesh or of an exposure isn't registered
    */
   public String writeYamlWithHiddenSecrets(ClusterSpec spec) {
     JsonNode document = shortForm(spec);
-    HiddenSecrets.hide(document.path("spec"));
+    HiddenSecrets.hide(document.path("spec"), spec.patches());
     return YamlText.of(document);
+  }
+
+  /**
+   * Reads a positive duration as documents have it, such as {@code 90s}, {@code 1h30m} or {@code
+   * 7d}.
+   *
+   * @throws IllegalArgumentException if the text is no such duration
+   */
+  public static Duration readDuration(String text) {
+    Optional<Duration> time = Durations.parse(text);
+    return time.filter(value -> value.compareTo(Duration.ZERO) > 0)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'%s' (expected: %s)"
+                    .formatted(
+                        PrintableText.of(text),
+                        time.isPresent() ? "a positive time" : Durations.expectation(text))));
   }
 
   private JsonNode shortForm(ClusterSpec spec) {

@@ -1,6 +1,7 @@
 package dev.slipway.core.migration;
 
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
@@ -124,7 +125,10 @@ public record KraftMigration(
     return new IllegalArgumentException(
         "cluster "
             + spec.name()
-            + ": There is no migration to rehearse. A rehearsal needs a deployed cluster with ZooKeeper whose migration has not begun.\n  fix: pass the specification of such a cluster, with kraft(n) in place of zookeeper(n)");
+            + ": There is no migration to rehearse. A rehearsal needs a deployed cluster with ZooKeeper whose migration has not begun.\n  fix: pass the specification of such a cluster, with "
+            + Option.KRAFT
+            + " in place of "
+            + Option.ZOOKEEPER);
   }
 
   /** Checks whether the deployment is the first one of a migration. */

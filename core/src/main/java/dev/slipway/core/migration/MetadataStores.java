@@ -1,6 +1,7 @@
 package dev.slipway.core.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.KraftMetadata.State;
 import dev.slipway.core.migration.StoreComparison.Difference;
@@ -42,7 +43,6 @@ import org.apiguardian.api.API;
 public record MetadataStores(
     ClusterPlan plan, Access access, TimeLimit limit, boolean discardsDifferences) {
   private static final Duration INTERVAL = Duration.ofMillis(250);
-  private static final String OPTION = "discardMetadataDifferences() on the target";
 
   /** Creates an instance that discards nothing. */
   public MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
@@ -142,8 +142,8 @@ public record MetadataStores(
                   ? "ZooKeeper lacks changes that the KRaft controllers have made"
                       + stores.describe(stores.differences())
                   : "KRaft lacks metadata that ZooKeeper has" + StoreComparison.lines(missing))
-              + "\n  A topic that is created again loses its records. Create the other missing entries with an admin client. To continue and lose the metadata that only ZooKeeper has, including topics with their records, call "
-              + OPTION
+              + "\n  A topic that is created again loses its records. Create the other missing entries with an admin client. To continue and lose the metadata that only ZooKeeper has, including topics with their records, use "
+              + Operation.DISCARD_METADATA_DIFFERENCES
               + ".");
     }
     return MetadataEntry.inventory(stores.kraft().values().keySet());
@@ -178,8 +178,8 @@ public record MetadataStores(
             throw new IOException(
                 "the controllers don't write to ZooKeeper"
                     + StoreComparison.lines(stores.get().differences())
-                    + "\n  Restart the active controller. To roll back anyway, which restarts all brokers at once and can lose metadata that only KRaft has, including topics with their records, call "
-                    + OPTION
+                    + "\n  Restart the active controller. To roll back anyway, which restarts all brokers at once and can lose metadata that only KRaft has, including topics with their records, use "
+                    + Operation.DISCARD_METADATA_DIFFERENCES
                     + ".");
           }
           return true;
@@ -280,8 +280,8 @@ public record MetadataStores(
       throw new IOException(
           "the metadata in ZooKeeper and KRaft differs"
               + stores.describe(differences)
-              + "\n  Deleting a topic, or creating it again, loses its records. Create or delete these entries with an admin client until both sides agree. To continue and lose the metadata that only KRaft has, including topics with their records, call "
-              + OPTION
+              + "\n  Deleting a topic, or creating it again, loses its records. Create or delete these entries with an admin client until both sides agree. To continue and lose the metadata that only KRaft has, including topics with their records, use "
+              + Operation.DISCARD_METADATA_DIFFERENCES
               + ".");
     }
   }
@@ -303,8 +303,8 @@ public record MetadataStores(
       throw new IOException(
           "the metadata in ZooKeeper and KRaft can't be compared: "
               + e.getMessage()
-              + "\n  Start the controllers. To continue without them and lose the metadata that only KRaft has, including topics with their records, call "
-              + OPTION
+              + "\n  Start the controllers. To continue without them and lose the metadata that only KRaft has, including topics with their records, use "
+              + Operation.DISCARD_METADATA_DIFFERENCES
               + ".",
           e);
     }

@@ -3,6 +3,7 @@ package dev.slipway.core.migration;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -58,7 +59,7 @@ final class MigrationChecks {
           "quorum",
           "ZooKeeper",
           "The migration to KRaft can't be rolled back to ZooKeeper, since its finalization has begun.",
-          "deploy the specification with kraft(...) again");
+          "deploy the specification with " + Option.KRAFT + " again");
     }
     checkOtherChanges(facts);
     if (!migration.rollsBack()) {
@@ -164,7 +165,7 @@ final class MigrationChecks {
       checkVolumes("zookeeper", servers, backup);
     }
     checkVolumes("kafka", deployed.kafka(), backup);
-    checkVolumes("kraft", migration.controllers(), "use storage(persistent(...))");
+    checkVolumes("kraft", migration.controllers(), "use " + Option.STORAGE.with(Option.PERSISTENT));
   }
 
   private void checkVolumes(String place, NodeSpec nodes, String fix) {

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.internal.text.NamePattern;
 import dev.slipway.core.style.SpecStyle;
@@ -108,7 +109,9 @@ public abstract class AclSpec {
     Require.text("name of the resource", name());
     if (allows().isEmpty() && denies().isEmpty()) {
       throw new InvalidValueException(
-          "ACL for " + PrintableText.of(name()), "no operation", "allow(...) or deny(...)");
+          "ACL for " + PrintableText.of(name()),
+          "no operation",
+          Option.ALLOW + " or " + Option.DENY);
     }
     if (resource() == Resource.CLUSTER && !name().equals(CLUSTER)) {
       throw new InvalidValueException(

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.style.SpecStyle;
 import java.util.OptionalInt;
 import org.immutables.value.Value;
@@ -52,7 +53,10 @@ public abstract class ListenerSpec {
     port().ifPresent(port -> Require.port("port of listener " + name(), port));
     if (!hasExposure() && name().equals(DEFAULT_NAME)) {
       throw new IllegalStateException(
-          "listener.exposure: missing (expected: how clients reach the brokers)\n  fix: for pods, give the listener another name than external; for external clients, call exposure(...), as in exposure(nodePortPerBroker())");
+          "listener.exposure: missing (expected: how clients reach the brokers)\n  fix: for pods, give the listener another name than external; for external clients, add "
+              + Option.EXPOSURE
+              + ", as in "
+              + Option.EXPOSURE.with(Option.NODE_PORT_PER_BROKER));
     }
     return SpecAttribute.normalize(this, ImmutableListenerSpec.builder());
   }

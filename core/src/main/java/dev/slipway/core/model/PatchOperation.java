@@ -127,13 +127,13 @@ public record PatchOperation(
             + from.map(source -> " " + source + " to").orElse("")
             + " "
             + path
-            + value
-                .map(present -> " = " + (mayBeSecret(present) ? Secrets.MASK : present))
-                .orElse(""));
+            + value.map(present -> " = " + (mayHaveSecret() ? Secrets.MASK : present)).orElse(""));
   }
 
-  private boolean mayBeSecret(Object present) {
-    return Stream.concat(Stream.of(path.split("/", -1)), JsonValues.keys(present))
+  /** Checks whether the value may be secret, since it has a variable, data or a secret name. */
+  public boolean mayHaveSecret() {
+    return value.stream()
+        .flatMap(present -> Stream.concat(Stream.of(path.split("/", -1)), JsonValues.keys(present)))
         .anyMatch(name -> name.equals("env") || name.equals("data") || Secrets.isSecret(name));
   }
 }

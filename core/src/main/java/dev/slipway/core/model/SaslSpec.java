@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
@@ -97,7 +98,9 @@ public abstract class SaslSpec {
       throw new InvalidValueException(
           "sasl.source",
           "not set",
-          "the name of the Secret with the passwords, or password(user, password) for an embedded cluster");
+          "the name of the Secret with the passwords, or "
+              + Option.PASSWORD
+              + " for an embedded cluster");
     }
     return SpecAttribute.normalize(this, ImmutableSaslSpec.builder());
   }

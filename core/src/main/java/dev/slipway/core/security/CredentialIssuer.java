@@ -1,5 +1,6 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
@@ -229,7 +230,9 @@ public final class CredentialIssuer {
               + size(all)
               + " bytes. Java clients refuse a certificate whose hosts take more than "
               + HOST_BYTES
-              + " bytes.\n  fix: limit the brokers to fewer Kubernetes nodes with placement(...), or use another exposure");
+              + " bytes.\n  fix: limit the brokers to fewer Kubernetes nodes with "
+              + Option.PLACEMENT
+              + ", or use another exposure");
     }
     files.put(
         file,

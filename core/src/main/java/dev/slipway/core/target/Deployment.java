@@ -3,6 +3,7 @@ package dev.slipway.core.target;
 import dev.slipway.core.backup.Backup;
 import dev.slipway.core.backup.BackupProvider;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
@@ -114,7 +115,8 @@ public interface Deployment extends AutoCloseable {
     throw new IllegalStateException(
         "cluster "
             + plan().name()
-            + " has no certificates to renew, since its specification lacks secured(...)");
+            + " has no certificates to renew, since its specification lacks "
+            + Option.SECURED);
   }
 
   /** Returns {@link #clientSettings()} as properties. */

@@ -11,8 +11,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PatchSpec;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -163,5 +168,31 @@ class PatchDocumentTest {
     assertThat(spec.toString())
         .contains("add /schedulerName = custom", "add /containers/- = (hidden)")
         .doesNotContain("hunter2");
+  }
+
+  @Test
+  void writesYamlWithTypesAndHidesSecrets() {
+    SpecJson json = SpecJson.create();
+    ClusterSpec spec =
+        ClusterSpec.builder()
+            .zookeeper(zookeeper -> zookeeper.servers(1))
+            .kafka(kafka -> kafka.brokers(1))
+            .patch(
+                "StatefulSet",
+                "kafka-broker",
+                PatchOperation.add("/a", List.of("1", 1, "true", true, "", List.of(), Map.of())),
+                PatchOperation.add("/b", Map.of("enabled", false, "port", 9092, "list", List.of())),
+                PatchOperation.add("/c", false),
+                PatchOperation.add("/env/-", Map.of("name", "KEY", "value", "swordfish")))
+            .build();
+
+    String hidden = json.writeYamlWithHiddenSecrets(spec);
+
+    assertThat(json.read(json.writeYaml(spec))).isEqualTo(spec);
+    assertThat(hidden).contains("9092").doesNotContain("swordfish");
+    assertThat(Planner.problems(json.read(hidden), KubernetesFacts.builder().build()))
+        .filteredOn(problem -> problem.code() == ProblemCode.VALUE_MASKED)
+        .extracting(Problem::place)
+        .containsExactly("patches[0]");
   }
 }

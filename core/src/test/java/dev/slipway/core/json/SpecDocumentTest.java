@@ -7,8 +7,6 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that problems get the lines and the properties of their document. */
 class SpecDocumentTest {
@@ -35,7 +33,7 @@ class SpecDocumentTest {
                 """);
 
     List<Problem> problems =
-        document.locate(Planner.problems(document.spec(), KubernetesFacts.builder().build()));
+        document.check(spec -> Planner.problems(spec, KubernetesFacts.builder().build()));
 
     assertThat(problems)
         .extracting(Problem::place)
@@ -48,25 +46,5 @@ class SpecDocumentTest {
         .extracting(Problem::fix)
         .contains("use `resources: {memory: …, cpu: …}`")
         .noneMatch(fix -> fix.contains("("));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          add secured() | add `security`
-          use kraft(3). | use `quorum: {kind: kraft, controllers: 3}`.
-          storage(persistent(...)) | `storage: {kind: persistent, size: …}`
-          zookeeper(existing(...)) | `quorum: {kind: existing-zookeeper, connect: …}`
-          setting("a.b", "$1, (2)") | `settings: {"a.b": "$1, (2)"}`
-          monitoring(m -> m.nodes(false)) | `monitoring: {nodes: false}`
-          nodePortPerBroker().from(30093) | `{kind: node-port-per-broker, from: 30093}`
-          call forceConflicts() | call forceConflicts()
-          KubernetesFacts.port(1) and 'user(a)' | KubernetesFacts.port(1) and 'user(a)'
-          user(unbalanced | user(unbalanced
-          """)
-  void spellsCalls(String message, String spelled) {
-    assertThat(SpecDocument.spell(message)).isEqualTo(spelled);
   }
 }

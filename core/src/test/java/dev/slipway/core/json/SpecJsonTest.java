@@ -150,11 +150,11 @@ class SpecJsonTest {
           'kafka': {'brokers': 3}, 'namespaces': {'zookeeper': 'a', 'kafka': 'b', 'existing': 'yes'} | $.spec.namespaces.existing | "yes" | true or false
           'kafka': {'brokers': 3}, 'clients': [{'name': 'a', 'namespace': 'b'}, {'name': 'c'}] | $.spec.clients[1].namespace | missing | a string
           'kafka': {'brokers': 3}, 'clients': [{'name': '', 'namespace': 'b'}] | $.spec.clients[0] | service account name: '' | not blank
-          'kafka': {'brokers': 3}, 'mesh': {'kind': 'osm'}  | $.spec.mesh.kind     | "osm"               | one of test-mesh; a mesh comes with an artifact dev.slipway:slipway-mesh-…
-          'kafka': {'brokers': 3}, 'mesh': {'name': 'a'}    | $.spec.mesh.kind     | missing             | one of test-mesh; a mesh comes with an artifact dev.slipway:slipway-mesh-…
-          'kafka': {'brokers': 3}, 'mesh': {'kind': 'door', 'host': 'a'} | $.spec.mesh.kind | "door"     | one of test-mesh; a mesh comes with an artifact dev.slipway:slipway-mesh-…
+          'kafka': {'brokers': 3}, 'mesh': {'kind': 'osm'}  | $.spec.mesh.kind     | "osm"               | one of test-mesh; other meshes need an artifact such as "dev.slipway:slipway-mesh-istio"
+          'kafka': {'brokers': 3}, 'mesh': {'name': 'a'}    | $.spec.mesh.kind     | missing             | one of test-mesh; other meshes need an artifact such as "dev.slipway:slipway-mesh-istio"
+          'kafka': {'brokers': 3}, 'mesh': {'kind': 'door', 'host': 'a'} | $.spec.mesh.kind | "door"     | one of test-mesh; other meshes need an artifact such as "dev.slipway:slipway-mesh-istio"
           'kafka': {'brokers': 3}, 'mesh': {'kind': 'test-mesh', 'name': ''} | $.spec.mesh | an object   | blank
-          'kafka': {'brokers': 3}, 'listeners': [{'exposure': {'kind': 'x'}}] | $.spec.listeners[0].exposure.kind | "x" | one of door; exposures come with the artifact dev.slipway:slipway-exposure
+          'kafka': {'brokers': 3}, 'listeners': [{'exposure': {'kind': 'x'}}] | $.spec.listeners[0].exposure.kind | "x" | one of door; other exposures need an artifact such as "dev.slipway:slipway-exposure"
           'kafka': {'brokers': 3}, 'listeners': [{'port': '9094', 'exposure': {'kind': 'door', 'host': 'a'}}] | $.spec.listeners[0].port | "9094" | a whole number, without quotes
           """)
   void reportsPathValueAndExpectation(

@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.exposure.ClusterIpPerBroker;
@@ -19,7 +20,7 @@ public final class ClusterIpRenderer implements ExposureRenderer<ClusterIpPerBro
 
   @Override
   public Map<String, ClusterIpPerBroker> words() {
-    return Map.of("clusterIpPerBroker()", Exposures.clusterIpPerBroker());
+    return Map.of(Option.CLUSTER_IP_PER_BROKER.toString(), Exposures.clusterIpPerBroker());
   }
 
   @Override

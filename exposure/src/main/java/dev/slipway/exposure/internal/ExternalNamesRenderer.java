@@ -1,5 +1,7 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
@@ -29,7 +31,8 @@ public final class ExternalNamesRenderer implements ExposureRenderer<ExternalNam
 
   @Override
   public Map<String, ExternalNames> words() {
-    return Map.of("externalNames(...)", Exposures.externalNames("clients"));
+    return Map.of(
+        Option.EXTERNAL_NAMES.with(Options.ANY).toString(), Exposures.externalNames("clients"));
   }
 
   @Override

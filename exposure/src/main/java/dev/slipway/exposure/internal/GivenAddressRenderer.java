@@ -1,5 +1,7 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.exposure.Exposures;
@@ -19,7 +21,7 @@ public final class GivenAddressRenderer implements ExposureRenderer<GivenAddress
 
   @Override
   public Map<String, GivenAddress> words() {
-    return Map.of("given(...)", Exposures.givenTemplate("{id}"));
+    return Map.of(Option.GIVEN.with(Options.ANY).toString(), Exposures.givenTemplate("{id}"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
@@ -24,7 +25,7 @@ public final class HostPortRenderer implements ExposureRenderer<HostPort> {
 
   @Override
   public Map<String, HostPort> words() {
-    return Map.of("hostPort()", Exposures.hostPort());
+    return Map.of(Option.HOST_PORT.toString(), Exposures.hostPort());
   }
 
   @Override

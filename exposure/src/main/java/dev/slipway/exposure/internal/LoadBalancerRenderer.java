@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -35,7 +36,7 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
 
   @Override
   public Map<String, LoadBalancerPerBroker> words() {
-    return Map.of("loadBalancerPerBroker()", Exposures.loadBalancerPerBroker());
+    return Map.of(Option.LOAD_BALANCER_PER_BROKER.toString(), Exposures.loadBalancerPerBroker());
   }
 
   @Override
@@ -110,8 +111,10 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
                   + exposure.loadBalancerClass().get()
                   + " on Kubernetes "
                   + context.version()
-                  + " (expected: Kubernetes 1.22 or later)"
-                  + "\n  fix: remove loadBalancerClass(...), and select the load balancer with annotation(...)"));
+                  + " (expected: Kubernetes 1.22 or later)\n  fix: remove "
+                  + Option.LOAD_BALANCER_CLASS
+                  + ", and select the load balancer with "
+                  + Option.ANNOTATION));
     }
   }
 

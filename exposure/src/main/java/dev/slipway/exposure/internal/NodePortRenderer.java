@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -23,7 +24,7 @@ public final class NodePortRenderer implements ExposureRenderer<NodePortPerBroke
 
   @Override
   public Map<String, NodePortPerBroker> words() {
-    return Map.of("nodePortPerBroker()", Exposures.nodePortPerBroker());
+    return Map.of(Option.NODE_PORT_PER_BROKER.toString(), Exposures.nodePortPerBroker());
   }
 
   @Override

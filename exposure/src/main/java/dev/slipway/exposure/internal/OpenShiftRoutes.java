@@ -1,6 +1,8 @@
 package dev.slipway.exposure.internal;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.exposure.TlsPassthrough;
 import dev.slipway.kubernetes.advice.WaysIn.Outcome;
 import dev.slipway.kubernetes.advice.WaysIn.Way;
@@ -78,6 +80,10 @@ final class OpenShiftRoutes implements RouteApi {
             expression,
             Outcome.NOT_HERE,
             "the API server has no " + ROUTE,
-            "use viaGateway(...) or viaIngress(...), since this is not OpenShift");
+            "use "
+                + Option.VIA_GATEWAY.with(Options.ANY)
+                + " or "
+                + Option.VIA_INGRESS.with(Options.ANY)
+                + ", since this is not OpenShift");
   }
 }

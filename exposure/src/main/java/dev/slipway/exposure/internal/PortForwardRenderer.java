@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.exposure.Exposures;
@@ -19,7 +20,7 @@ public final class PortForwardRenderer implements ExposureRenderer<PortForward> 
 
   @Override
   public Map<String, PortForward> words() {
-    return Map.of("portForward()", Exposures.portForward());
+    return Map.of(Option.PORT_FORWARD.toString(), Exposures.portForward());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.exposure.Exposures;
@@ -21,7 +22,7 @@ public final class SharedNodePortRenderer implements ExposureRenderer<SharedNode
 
   @Override
   public Map<String, SharedNodePort> words() {
-    return Map.of("sharedNodePort()", Exposures.sharedNodePort());
+    return Map.of(Option.SHARED_NODE_PORT.toString(), Exposures.sharedNodePort());
   }
 
   @Override

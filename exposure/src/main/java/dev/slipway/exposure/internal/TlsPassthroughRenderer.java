@@ -1,6 +1,8 @@
 package dev.slipway.exposure.internal;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.exposure.Exposures;
@@ -40,9 +42,21 @@ public final class TlsPassthroughRenderer implements ExposureRenderer<TlsPassthr
     TlsPassthrough.Hosts hosts =
         Exposures.tlsPassthrough("kafka.example.com", "broker-{id}.kafka.example.com");
     Map<String, TlsPassthrough> words = new LinkedHashMap<>();
-    words.put("tlsPassthrough(...).viaGateway(...)", hosts.viaGateway("gateways", "public"));
-    words.put("tlsPassthrough(...).viaIngress(...)", hosts.viaIngress("nginx"));
-    words.put("tlsPassthrough(...).viaOpenShiftRouter()", hosts.viaOpenShiftRouter());
+    words.put(
+        Option.TLS_PASSTHROUGH
+            .with(Options.ANY)
+            .and(Option.VIA_GATEWAY.with(Options.ANY))
+            .toString(),
+        hosts.viaGateway("gateways", "public"));
+    words.put(
+        Option.TLS_PASSTHROUGH
+            .with(Options.ANY)
+            .and(Option.VIA_INGRESS.with(Options.ANY))
+            .toString(),
+        hosts.viaIngress("nginx"));
+    words.put(
+        Option.TLS_PASSTHROUGH.with(Options.ANY).and(Option.VIA_OPEN_SHIFT_ROUTER).toString(),
+        hosts.viaOpenShiftRouter());
     return words;
   }
 
@@ -90,7 +104,9 @@ public final class TlsPassthroughRenderer implements ExposureRenderer<TlsPassthr
                         + key
                         + "]: The routes already have this label, so it can't be set to '"
                         + value
-                        + "'.\n  fix: remove this label(...) from the exposure"));
+                        + "'.\n  fix: remove this "
+                        + Option.LABEL
+                        + " from the exposure"));
           }
         });
     ObjectMeta metadata =

@@ -1,6 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.RecordFileReader.Run;
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.problem.BackupException;
@@ -41,7 +42,9 @@ final class BackupReader {
             .orElseThrow(() ->
                 new BackupException(
                     store
-                        + " has no backup\n  fix: pass the directory or store that backup().to(...) has written"));
+                        + " has no backup\n  fix: pass the directory or store that "
+                        + Operation.BACKUP
+                        + " has written"));
     if (!files.isFinished()) {
       throw new BackupException(
           "%s has an unfinished backup of cluster '%s'\n  fix: repeat the backup to the same directory or store, which completes the backup"

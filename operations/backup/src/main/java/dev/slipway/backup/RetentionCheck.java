@@ -1,6 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Topic;
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.BackupException;
 import java.time.Instant;
@@ -46,7 +47,8 @@ record RetentionCheck(
       throw new BackupException(
           "the retention of these topics would delete restored records; nothing was changed"
               + ShortList.lines("\n  - ", losses, MAX_TOPICS)
-              + "\n  fix: create or change these topics with settings that keep the records, such as retention.ms=-1. If you accept the loss, call restore().acceptRetentionLoss()");
+              + "\n  fix: create or change these topics with settings that keep the records, such as retention.ms=-1. If you accept the loss, use "
+              + Operation.ACCEPT_RETENTION_LOSS);
     }
   }
 

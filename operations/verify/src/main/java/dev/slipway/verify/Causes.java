@@ -1,5 +1,7 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.util.List;
@@ -27,9 +29,6 @@ record Causes(
       "brokers respond to other probes, so this request was too slow: a node or this machine is overloaded, or a node has stopped responding";
   static final String SLOW_BROKER =
       "the broker responds to other probes, so this request was too slow: the broker or this machine is overloaded";
-
-  static final String UNREACHABLE =
-      "brokers respond through a forwarded port, so this address can't be reached from here: it is private, a firewall blocks it, or Kubernetes runs in a virtual machine. For clients on this computer, use portForward(); checkExposures() rates the other exposures";
 
   private static final String REGISTRATION = "registration";
   private static final String REPLICATION = "replication";
@@ -60,7 +59,7 @@ record Causes(
         && results.stream().anyMatch(other -> showsResponseOf(failure.subject(), other))) {
       return withCause(failure, SLOW_BROKER);
     }
-    return isUnreachable(failure) ? withCause(failure, UNREACHABLE) : failure;
+    return isUnreachable(failure) ? withCause(failure, unreachable()) : failure;
   }
 
   /**
@@ -148,5 +147,13 @@ record Causes(
         failure.seen(),
         failure.expected(),
         cause);
+  }
+
+  static String unreachable() {
+    return "brokers respond through a forwarded port, so this address can't be reached from here: it is private, a firewall blocks it, or Kubernetes runs in a virtual machine. For clients on this computer, use "
+        + Option.PORT_FORWARD
+        + "; "
+        + Operation.CHECK_EXPOSURES
+        + " rates the other exposures";
   }
 }

@@ -2,6 +2,7 @@ package dev.slipway.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
@@ -132,7 +133,10 @@ final class MetricsProbe {
           took,
           seen,
           expected,
-          "Prometheus has not scraped " + awaited + " yet: use a longer timeout in verify(...)");
+          "Prometheus has not scraped "
+              + awaited
+              + " yet: use a longer timeout in "
+              + Operation.VERIFY_WITHIN);
     }
     return seen.equals(expected)
         ? ProbeResult.passed(NAME, prometheus, took, seen)

@@ -60,7 +60,7 @@ final class NodePortProbe {
                         begin.elapsed(),
                         seen,
                         "a connection to each broker",
-                        Causes.UNREACHABLE)));
+                        Causes.unreachable())));
       }
     }
     return failures;

@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;
@@ -55,7 +56,8 @@ record RackProbe(KafkaRequests kafka) {
                 begin.elapsed(),
                 ShortList.of(crowded, MAX_NAMES),
                 "the replicas of a partition in different racks",
-                "the replicas were assigned before the brokers had these racks: call rebalance()"));
+                "the replicas were assigned before the brokers had these racks: run "
+                    + Operation.REBALANCE));
   }
 
   /**

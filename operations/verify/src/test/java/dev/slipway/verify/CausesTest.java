@@ -48,7 +48,7 @@ class CausesTest {
                 failed("round trip", "EXTERNAL", NO_BROKER)))
         .extracting(ProbeResult::cause)
         .containsExactly(
-            "", Causes.UNREACHABLE, "", Causes.UNREACHABLE, SILENT_BROKER, ON_REGISTRATION);
+            "", Causes.unreachable(), "", Causes.unreachable(), SILENT_BROKER, ON_REGISTRATION);
   }
 
   @Test

@@ -502,7 +502,35 @@ public final class KubernetesDeployment implements Deployment {
    *     although it has a volume
    */
   public List<String> recoverPartitions() {
-    return change(ClusterCall.Kind.RECOVERY, "RecoverPartitions", PartitionRecovery::run);
+    return recover(Optional.empty());
+  }
+
+  /**
+   * Returns the elections of {@link #recoverPartitions()}, with the last offset of each new leader;
+   * nothing is changed.
+   *
+   * @throws NotReadyException if partitions need an election, but none is possible
+   */
+  @CheckReturnValue
+  public Changes recovery() {
+    return ClusterCall.read(target, call -> PartitionRecovery.changes(call, current.refresh()))
+        .toChanges();
+  }
+
+  /**
+   * Makes exactly the elections of a {@link #recovery()}, like {@link #recoverPartitions()}.
+   *
+   * @throws ApplyException with the code {@code NOT_APPROVED} if other elections are needed now
+   */
+  public List<String> recoverPartitionsApproved(String approval) {
+    return recover(Optional.of(approval.strip()));
+  }
+
+  private List<String> recover(Optional<String> approval) {
+    return change(
+        ClusterCall.Kind.RECOVERY,
+        "RecoverPartitions",
+        call -> PartitionRecovery.run(call, approval));
   }
 
   /**
@@ -588,7 +616,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public void delete() {
-    deleteCluster(false);
+    deleteCluster(false, Optional.empty());
   }
 
   /**
@@ -604,10 +632,30 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public void deleteWithVolumes() {
-    deleteCluster(true);
+    deleteCluster(true, Optional.empty());
   }
 
-  private void deleteCluster(boolean withVolumes) {
+  /**
+   * Deletes the cluster like {@link #delete()}, if its {@link #deletion()} has this approval. An
+   * approval stands for the cluster and its specification, and continues an interrupted deletion.
+   *
+   * @throws ApplyException with the code {@code NOT_APPROVED} if it has another one
+   */
+  public void deleteApproved(String approval) {
+    deleteCluster(false, Optional.of(approval.strip()));
+  }
+
+  /**
+   * Deletes the cluster like {@link #deleteWithVolumes()}, if its {@link #deletionWithVolumes()}
+   * has this approval.
+   *
+   * @throws ApplyException with the code {@code NOT_APPROVED} if it has another one
+   */
+  public void deleteWithVolumesApproved(String approval) {
+    deleteCluster(true, Optional.of(approval.strip()));
+  }
+
+  private void deleteCluster(boolean withVolumes, Optional<String> approval) {
     close();
     ClusterCall.run(
         target.newCall(),
@@ -617,7 +665,8 @@ public final class KubernetesDeployment implements Deployment {
                     ClusterCall.Kind.REPLACEMENT,
                     withVolumes,
                     () -> {
-                      new Deletion(call.target(), current.refreshIfReadable(), withVolumes).run();
+                      new Deletion(call.target(), current.refreshIfReadable(), withVolumes)
+                          .run(approval);
                       return true;
                     },
                     earlier ->

@@ -24,14 +24,18 @@ import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.ClusterRestart;
 import dev.slipway.kubernetes.internal.engine.ClusterUpdate;
 import dev.slipway.kubernetes.internal.engine.Maintenance;
+import dev.slipway.kubernetes.internal.engine.TopicDeletionReview;
 import dev.slipway.kubernetes.internal.engine.UpdateKey;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
+import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -560,6 +564,55 @@ public final class KubernetesTarget
   public void deleteTopics(String name, String namespace, Collection<String> topics) {
     Set<String> names = new TreeSet<>(topics);
     ClusterCall.run(context(name, namespace), call -> ClusterUpdate.deleteTopics(call, names));
+  }
+
+  /**
+   * Returns the topics that {@link #deleteTopics} would delete, with their sizes; nothing is
+   * changed. A name that neither Kafka nor the specification has is a warning.
+   *
+   * @throws ApplyException as {@link #deleteTopics} does
+   */
+  @CheckReturnValue
+  public Changes diffDeleteTopics(String name, String namespace, Collection<String> topics) {
+    return reviewDeletion(name, namespace, topics).changes().toChanges();
+  }
+
+  /**
+   * Deletes exactly the topics of a {@link #diffDeleteTopics}, like {@link #deleteTopics}.
+   *
+   * @throws ApplyException with the code {@code NOT_APPROVED} if the approval is that of other
+   *     topics or of another cluster
+   */
+  public void deleteTopicsApproved(
+      String name, String namespace, String approval, Collection<String> topics) {
+    deleteTopics(
+        name, namespace, reviewDeletion(name, namespace, topics).approvedBy(approval.strip()));
+  }
+
+  private TopicDeletionReview reviewDeletion(
+      String name, String namespace, Collection<String> topics) {
+    Set<String> names = new TreeSet<>(topics);
+    return ClusterCall.read(
+        context(name, namespace), target -> TopicDeletionReview.read(target, names));
+  }
+
+  /**
+   * Returns the specification that was deployed last, with all updates. During a change in stages,
+   * it is the requested one. Secrets that the account may not read are masked.
+   *
+   * @param name the cluster's name
+   * @param namespace the namespace of its brokers
+   * @throws ApplyException with the code {@code NOT_FOUND} if there is no such cluster
+   */
+  @CheckReturnValue
+  public ClusterSpec spec(String name, String namespace) {
+    return ClusterCall.read(
+        context(name, namespace),
+        target -> {
+          ClusterState state =
+              target.cluster().state(target.client()).orElseThrow(target.cluster()::notFound);
+          return LastStage.of(state, new StateReader(target).spec(state));
+        });
   }
 
   /**

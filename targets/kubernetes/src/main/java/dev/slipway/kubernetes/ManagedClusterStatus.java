@@ -1,10 +1,15 @@
 package dev.slipway.kubernetes;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.slipway.core.internal.databind.JdkValue;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.FailureCode;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -21,6 +26,11 @@ import java.util.stream.Collectors;
  * @param lastFailure the last failure of an unfinished change. It stays during the next attempt. A
  *     request that was refused before any change isn't recorded.
  * @param held whether an upgrade or a migration is held before its finalization
+ * @param kafkaVersion the version of the stored specification; empty before the first one is stored
+ * @param addresses the value of {@code bootstrap.servers} for each listener of clients that has an
+ *     address, by its name. External listeners come first.
+ * @param keptVolumes the claims of removed nodes, which a new node with the same number would use
+ * @param unfinished the descriptions of the changes that are stored, but not complete
  */
 public record ManagedClusterStatus(
     String name,
@@ -30,9 +40,13 @@ public record ManagedClusterStatus(
     @JdkValue Optional<String> step,
     List<String> remainingSteps,
     @JdkValue Optional<Failure> lastFailure,
-    boolean held) {
+    boolean held,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String kafkaVersion,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> addresses,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> keptVolumes,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> unfinished) {
 
-  /** Creates the status of a cluster without a hold. */
+  /** Creates the status of a cluster from its phase, nodes and steps alone. */
   public ManagedClusterStatus(
       String name,
       String namespace,
@@ -41,27 +55,52 @@ public record ManagedClusterStatus(
       Optional<String> step,
       List<String> remainingSteps,
       Optional<Failure> lastFailure) {
-    this(name, namespace, phase, nodes, step, remainingSteps, lastFailure, false);
+    this(
+        name,
+        namespace,
+        phase,
+        nodes,
+        step,
+        remainingSteps,
+        lastFailure,
+        false,
+        "",
+        Map.of(),
+        List.of(),
+        List.of());
   }
 
   /** Copies the lists. */
   public ManagedClusterStatus {
     nodes = List.copyOf(nodes);
     remainingSteps = List.copyOf(remainingSteps);
+    addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
+    keptVolumes = List.copyOf(keptVolumes);
+    unfinished = List.copyOf(unfinished);
   }
 
   /**
-   * Returns the phase, the hold and the step, then a line for each node that isn't ready, and the
-   * last failure.
+   * Returns the phase, the version, the addresses, what is held, kept or unfinished, each node that
+   * isn't ready, and the last failure.
    */
   @Override
   public String toString() {
     return "%s/%s: %s, %d of %d nodes are ready"
             .formatted(
                 namespace, name, phase, nodes.stream().filter(Node::ready).count(), nodes.size())
+        + (kafkaVersion.isEmpty() ? "" : "\n  version: Kafka " + kafkaVersion)
+        + addresses.entrySet().stream()
+            .map(address -> "\n  listener " + address.getKey() + ": " + address.getValue())
+            .collect(Collectors.joining())
         + (held
             ? "\n  held: an upgrade or a migration is not finalized, and can still be rolled back"
             : "")
+        + (keptVolumes.isEmpty()
+            ? ""
+            : "\n  kept: the volumes of removed nodes, " + String.join(", ", keptVolumes))
+        + unfinished.stream()
+            .map(change -> "\n  unfinished: " + change)
+            .collect(Collectors.joining())
         + step.map(title -> "\n  step: " + title).orElse("")
         + nodes.stream()
             .filter(node -> !node.ready())

@@ -3,16 +3,21 @@ package dev.slipway.kubernetes;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.ManagedClusterStatus.Failure;
 import dev.slipway.kubernetes.ManagedClusterStatus.Node;
 import dev.slipway.kubernetes.ManagedClusterStatus.Phase;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.call.HolderSteps;
+import dev.slipway.kubernetes.internal.credential.BootstrapServers;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -22,6 +27,7 @@ import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.LastFailure;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.internal.state.UnfinishedChanges;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import dev.slipway.kubernetes.render.SecretSource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -30,9 +36,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +71,8 @@ record ManagedStatusReader(TargetContext target) {
     if (state.isEmpty() && !isChanging) {
       throw cluster.notFound();
     }
-    List<Node> nodes = state.map(this::nodes).orElse(List.of());
+    Optional<Running> running = state.map(this::running);
+    List<Node> nodes = running.map(this::nodes).orElse(List.of());
     Phase phase = phase(isChanging, isUnfinished(state), nodes);
     Optional<LastFailure> recorded =
         state.flatMap(read ->
@@ -92,8 +101,20 @@ record ManagedStatusReader(TargetContext target) {
                     last.message() + hold,
                     last.isRetryable(),
                     Instant.ofEpochMilli(last.epochMillis()))),
-        StateValues.of(state).read(StateField.HELD));
+        StateValues.of(state).read(StateField.HELD),
+        running.map(found -> found.plan().spec().kafka().version()).orElse(""),
+        running.map(this::addresses).orElse(Map.of()),
+        running.map(ManagedStatusReader::keptVolumes).orElse(List.of()),
+        state.map(UnfinishedChanges::of).orElse(List.of()));
   }
+
+  /** The objects from which a status is read. */
+  private record Running(
+      ClusterState state,
+      ClusterPlan plan,
+      boolean hasStoredPlan,
+      Map<String, Pod> pods,
+      List<PersistentVolumeClaim> claims) {}
 
   private static boolean isUnfinished(Optional<ClusterState> state) {
     return state.filter(ClusterState::isUnfinished).isPresent();
@@ -125,20 +146,57 @@ record ManagedStatusReader(TargetContext target) {
             .orElseGet(() -> Instant.parse(state.object().getMetadata().getCreationTimestamp())));
   }
 
-  private List<Node> nodes(ClusterState state) {
+  private Running running(ClusterState state) {
     ClusterSpec spec =
         state
             .spec(target.providers().json(), SecretSource.none())
             .orElseThrow(target.cluster()::notFound);
+    Optional<ClusterPlan> stored =
+        state.storedPlan(spec, target.providers().json(), SecretSource.none());
     // The names of the nodes depend on no fact.
     ClusterPlan plan =
-        state.plan(
-            spec,
-            target.providers().json(),
-            SecretSource.none(),
-            any -> KubernetesFacts.builder().build());
-    Map<String, Pod> pods = pods(plan);
-    List<TerminatingClaim> terminating = TerminatingClaim.of(claims(plan), pods.values());
+        stored.orElseGet(() -> Planner.adopt(spec, KubernetesFacts.builder().build()));
+    return new Running(state, plan, stored.isPresent(), pods(plan), claims(plan));
+  }
+
+  /** Returns the addresses of a stored plan. One that is planned again has only assumed ones. */
+  private Map<String, String> addresses(Running running) {
+    ClusterPlan plan = running.plan();
+    Map<String, String> addresses = new LinkedHashMap<>();
+    if (!running.hasStoredPlan()) {
+      return addresses;
+    }
+    BootstrapServers servers = new BootstrapServers(plan, () -> running.pods().values());
+    Stream.concat(
+            plan.listeners().stream().filter(ListenerPlan::opensOutside),
+            plan.listeners().stream().filter(listener -> listener.audience() == Audience.CLIENTS))
+        .forEach(listener ->
+            servers.of(listener).ifPresent(found -> addresses.put(listener.name(), found)));
+    return addresses;
+  }
+
+  private static List<String> keptVolumes(Running running) {
+    ClusterPlan plan = running.plan();
+    Set<String> used =
+        plan.workloads().stream()
+            .flatMap(workload -> workload.nodes().stream())
+            .map(NodePlan::name)
+            .collect(Collectors.toCollection(TreeSet::new));
+    return running.claims().stream()
+        .filter(
+            claim -> !claim.isMarkedForDeletion() && ClusterClaims.isOfNodes(plan.spec(), claim))
+        .filter(claim -> !Ownership.isMonitoring(claim))
+        .map(claim -> claim.getMetadata().getName())
+        .filter(name -> used.stream().noneMatch(node -> name.endsWith("-" + node)))
+        .sorted()
+        .toList();
+  }
+
+  private List<Node> nodes(Running running) {
+    ClusterState state = running.state();
+    ClusterPlan plan = running.plan();
+    Map<String, Pod> pods = running.pods();
+    List<TerminatingClaim> terminating = TerminatingClaim.of(running.claims(), pods.values());
     List<Node> nodes = new ArrayList<>();
     for (WorkloadPlan workload : plan.workloads()) {
       for (NodePlan node : workload.nodes()) {

@@ -28,4 +28,9 @@ public record CommandRun(int exitCode, String out, String err) {
             .run(arguments.toArray(String[]::new));
     return new CommandRun(code.number(), out.toString(), err.toString());
   }
+
+  /** Returns the names of all subcommands. */
+  public static List<String> names() {
+    return SlipwayCommand.NAMES;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.credential;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
@@ -86,13 +87,17 @@ public record CertificateExpiry(String owner, Instant due, Instant end) {
               Duration.ZERO,
               "expired: " + describe(expired),
               "all are valid",
-              "the certificates were not renewed in time. Call renewCertificates(), and restart the clients"));
+              "the certificates were not renewed in time. Run "
+                  + Operation.RENEW_CERTIFICATES
+                  + ", and restart the clients"));
     }
     if (!due.isEmpty()) {
       notes.add(
           "certificates are due for renewal: "
               + describe(due)
-              + ". Call renewCertificates(), or replace the CA if the nodes' certificate is due. Then restart the clients");
+              + ". Run "
+              + Operation.RENEW_CERTIFICATES
+              + ", or replace the CA if the nodes' certificate is due. Then restart the clients");
     }
     return new VerificationReport(report.cluster(), results, notes, report.duration());
   }

@@ -56,4 +56,9 @@ public final class Quantities {
         ? time.toSeconds() + "." + time.toMillisPart() / 100 + " s"
         : duration(time.truncatedTo(ChronoUnit.SECONDS));
   }
+
+  /** Returns a measured size, such as {@code 3 KiB} or {@code 120 MiB}. */
+  public static String bytes(long bytes) {
+    return bytes < (1 << 20) ? ((bytes + 1023) >> 10) + " KiB" : (bytes >> 20) + " MiB";
+  }
 }

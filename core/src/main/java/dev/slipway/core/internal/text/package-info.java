@@ -4,7 +4,6 @@
     consumers = {
       "dev.slipway.backup.*",
       "dev.slipway.bitnami.*",
-      "dev.slipway.cli.*",
       "dev.slipway.connect.*",
       "dev.slipway.embedded.*",
       "dev.slipway.exposure.*",

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.warning;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
@@ -41,7 +42,9 @@ public final class WarningTexts {
                 + code.id()
                 + "] and "
                 + more
-                + " more with this code; warnings() of the plan or diff returns all");
+                + " more with this code; "
+                + Operation.WARNINGS
+                + " returns all");
       }
     });
     return texts;

@@ -2,6 +2,7 @@ package dev.slipway.mesh.istio.internal;
 
 import static dev.slipway.kubernetes.spi.MeshFinding.error;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.kubernetes.mesh.MeshLint;
 import dev.slipway.kubernetes.mesh.MeshLint.Opening;
@@ -168,10 +169,14 @@ final class IstioLint {
                 MeshCode.POLICY_SOURCE,
                 place + ".spec.rules.from",
                 "serviceAccounts in Istio " + mesh.version().orElse("of any version"),
-                "A source has serviceAccounts, which need Istio 1.25 or later. The version in istio() is "
+                "A source has serviceAccounts, which need Istio 1.25 or later. The version in "
+                    + Option.ISTIO
+                    + " is "
                     + mesh.version().orElse("not set")
                     + ".",
-                "use istio().version(\"1.25\") if that version or a later one runs, or replace serviceAccounts with principals"));
+                "use "
+                    + Option.ISTIO.and(Option.VERSION.with("1.25"))
+                    + " if that version or a later one runs, or replace serviceAccounts with principals"));
       }
     }
   }

@@ -4,6 +4,7 @@ import static dev.slipway.kubernetes.spi.MeshFinding.error;
 import static dev.slipway.kubernetes.spi.MeshFinding.warning;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.kubernetes.mesh.ObservedPod;
 import dev.slipway.kubernetes.spi.MeshCode;
 import dev.slipway.kubernetes.spi.MeshFinding;
@@ -80,8 +81,10 @@ final class Preflight {
                 + " in namespace "
                 + mesh.controlPlane(),
             "a running Deployment with the label app=istiod",
-            "install Istio, set its namespace with controlPlaneIn(...), or use"
-                + " withoutPreflight()");
+            "install Istio, set its namespace with "
+                + Option.CONTROL_PLANE_IN
+                + ", or use "
+                + Option.WITHOUT_PREFLIGHT);
     boolean anotherRuns = !revisions.controlPlanes(Optional.empty()).isEmpty();
     boolean hiddenTag = mesh.revision().map(revisions::mayBeHiddenTag).orElse(false);
     findings.add(anotherRuns && hiddenTag ? finding.asWarning() : finding);
@@ -104,7 +107,7 @@ final class Preflight {
               place,
               "version '" + tag + "'",
               "a version such as 1.22.3",
-              "set the version of Istio, as in istio().version(\"1.22\")"));
+              "set the version of Istio, as in " + Option.ISTIO.and(Option.VERSION.with("1.22"))));
       return;
     }
     Istio there = mesh.version(form.group(1));
@@ -119,12 +122,14 @@ final class Preflight {
               "version " + tag,
               "Istio "
                   + tag
-                  + " is installed, but the version in istio() is "
+                  + " is installed, but the version in "
+                  + Option.ISTIO
+                  + " is "
                   + mesh.version().orElse("not set")
                   + (same
                       ? ". The policies use serviceAccounts, which need Istio 1.25 or later."
                       : ". Before Istio 1.10, sidecars forward traffic to another address of the pod."),
-              "use istio().version(\"" + form.group(1) + "\")"));
+              "use " + Option.ISTIO.and(Option.VERSION.with(form.group(1)))));
     } else if (mesh.dataPlane() == DataPlane.AMBIENT && !there.atLeast(1, 24).orElse(false)) {
       findings.add(
           error(
@@ -132,7 +137,7 @@ final class Preflight {
               place,
               "version " + tag,
               "1.24 or later, the first with a stable ambient mode",
-              "upgrade Istio, or leave ambient() out"));
+              "upgrade Istio, or leave " + Option.AMBIENT + " out"));
     }
   }
 
@@ -144,8 +149,10 @@ final class Preflight {
                 MeshCode.WEBHOOK_MISSING,
                 "DaemonSet " + mesh.controlPlane() + "/ztunnel",
                 "missing",
-                "The DaemonSet is missing. ambient() needs this proxy on each Kubernetes node.",
-                "install Istio with its profile ambient, or leave ambient() out"));
+                "The DaemonSet is missing. "
+                    + Option.AMBIENT
+                    + " needs this proxy on each Kubernetes node.",
+                "install Istio with its profile ambient, or leave " + Option.AMBIENT + " out"));
       }
       return;
     }
@@ -232,11 +239,15 @@ final class Preflight {
               place,
               ambient ? IstioLabels.DATA_PLANE + "=ambient" : "sidecars are injected",
               mesh.dataPlane() == DataPlane.AMBIENT
-                  ? "The namespace is labelled for sidecar injection, but the cluster uses ambient()."
+                  ? "The namespace is labelled for sidecar injection, but the cluster uses "
+                      + Option.AMBIENT
+                      + "."
                   : "The namespace has the label "
                       + IstioLabels.DATA_PLANE
                       + "=ambient, but the cluster uses sidecars.",
-              ambient ? "remove the label, or use ambient()" : "leave ambient() out"));
+              ambient
+                  ? "remove the label, or use " + Option.AMBIENT
+                  : "leave " + Option.AMBIENT + " out"));
     } else if (mesh.dataPlane() == DataPlane.SIDECAR && injection.equals("disabled")) {
       findings.add(
           error(
@@ -260,7 +271,9 @@ final class Preflight {
                   + " of Istio, which overrides the cluster's revision "
                   + mesh.revision().get()
                   + ".",
-              "pass the namespace's revision to revision(...), or remove the namespace's label"));
+              "pass the namespace's revision to "
+                  + Option.REVISION
+                  + ", or remove the namespace's label"));
     }
   }
 

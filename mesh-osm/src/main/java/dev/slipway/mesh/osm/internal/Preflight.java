@@ -4,6 +4,7 @@ import static dev.slipway.kubernetes.spi.MeshFinding.error;
 import static dev.slipway.kubernetes.spi.MeshFinding.warning;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.kubernetes.spi.MeshCode;
 import dev.slipway.kubernetes.spi.MeshFinding;
 import dev.slipway.mesh.osm.Distribution;
@@ -34,9 +35,6 @@ final class Preflight {
   /** The values of the annotation that enable sidecar injection. */
   private static final Set<String> INJECTED = Set.of("enabled", "true", "yes");
 
-  private static final String MANAGE =
-      "change this field of the MeshConfig, or let Slipway change it with managingMeshConfig(); this affects the whole mesh";
-
   private final OpenServiceMesh mesh;
   private final OsmLabels metadata;
   private final OsmState observed;
@@ -62,8 +60,10 @@ final class Preflight {
                   + ".",
               "run '"
                   + preflight.metadata.command()
-                  + " install', set its namespace with controlPlaneIn(...), or use"
-                  + " withoutPreflight()"));
+                  + " install', set its namespace with "
+                  + Option.CONTROL_PLANE_IN
+                  + ", or use "
+                  + Option.WITHOUT_PREFLIGHT));
     } else {
       preflight.checkVersion();
       preflight.checkWebhook();
@@ -149,7 +149,7 @@ final class Preflight {
             reportConfig(
                 "sidecar.localProxyMode",
                 config.localProxyMode().isEmpty() ? "unspecified, so " + mode : mode,
-                expected + ", the cluster's localProxyMode(...)");
+                expected + ", the cluster's " + Option.LOCAL_PROXY_MODE);
           }
           if (config.permissive()) {
             reportConfig(
@@ -173,7 +173,7 @@ final class Preflight {
             "MeshConfig " + mesh.controlPlane() + "/" + metadata.meshConfig() + ".spec." + field,
             value,
             expectation,
-            MANAGE));
+            changeMeshConfig()));
   }
 
   private void checkKinds() {
@@ -260,5 +260,11 @@ final class Preflight {
         .filter(labels::containsKey)
         .map(label -> label + "=" + labels.get(label))
         .findFirst();
+  }
+
+  private static String changeMeshConfig() {
+    return "change this field of the MeshConfig, or let Slipway change it with "
+        + Option.MANAGING_MESH_CONFIG
+        + "; this affects the whole mesh";
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
@@ -120,7 +121,9 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
             + "\n  fix: "
             + (KafkaErrors.isRefusal(cause)
                 ? "check the credentials and their permissions"
-                : "check the client settings; verify() shows which addresses can be reached"),
+                : "check the client settings; "
+                    + Operation.VERIFY
+                    + " shows which addresses can be reached"),
         List.of(),
         failure);
   }

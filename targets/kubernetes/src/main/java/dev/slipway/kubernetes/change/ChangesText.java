@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.change;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.warning.WarningTexts;
 import dev.slipway.core.plan.NodeRole;
@@ -38,7 +39,12 @@ final class ChangesText {
           Step.Kind.UNSECURE);
 
   private static final Set<Step.Kind> IN_KAFKA =
-      Set.of(Step.Kind.SETTINGS, Step.Kind.SECURITY, Step.Kind.ADVERTISE);
+      Set.of(
+          Step.Kind.SETTINGS,
+          Step.Kind.SECURITY,
+          Step.Kind.ADVERTISE,
+          Step.Kind.DELETE_TOPICS,
+          Step.Kind.ELECT);
 
   private final Changes changes;
   private final Summary summary;
@@ -99,7 +105,7 @@ final class ChangesText {
         + kept
         + warnings
         + totals()
-        + (renderer.hasOmitted() ? " explain() has the full list." : "");
+        + (renderer.hasOmitted() ? " " + Operation.EXPLAIN + " has the full list." : "");
   }
 
   private static String section(String title, Stream<String> lines) {

@@ -151,7 +151,11 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     LABELS("update labels and annotations", "restarts none"),
     /** Replaces the volumes of nodes by those of another class or size. */
     MOVE_VOLUMES(
-        "replace the volumes of", "one node at a time; each copies its data from the others");
+        "replace the volumes of", "one node at a time; each copies its data from the others"),
+    /** Deletes topics, and removes them from the stored specification. */
+    DELETE_TOPICS("delete topics", "their records are lost"),
+    /** Elects replicas that aren't in sync as the leaders of offline partitions. */
+    ELECT("elect leaders", "records that the new leaders lack are lost");
 
     private final String does;
     private final String risk;

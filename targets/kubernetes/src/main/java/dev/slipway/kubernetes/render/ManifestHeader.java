@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
@@ -52,9 +53,9 @@ final class ManifestHeader {
       lines.add(
           "INCOMPLETE: these Services have no NodePort yet: " + String.join(", ", services) + ".");
       lines.add(
-          "The configuration files of their brokers are missing, and these brokers can't start"
-              + " without them. Set the ports, as in nodePortPerBroker().from(30093), or deploy"
-              + " with Slipway.");
+          "The configuration files of their brokers are missing, and these brokers can't start without them. Set the ports, as in "
+              + Option.NODE_PORT_PER_BROKER.and(Option.FROM.with(30093))
+              + ", or deploy with Slipway.");
     }
   }
 }

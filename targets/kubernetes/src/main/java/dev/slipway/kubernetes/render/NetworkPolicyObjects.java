@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.network.NetworkPeers;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
@@ -178,8 +179,8 @@ final class NetworkPolicyObjects {
                   + namespaceLabels.get(NetworkPeers.NAMESPACE_NAME)
                   + " on Kubernetes "
                   + context.version()
-                  + " (expected: Kubernetes 1.21 or later, where a policy can select a namespace by name)\n"
-                  + "    fix: run all nodes in one namespace, and name peers by namespaceLabel(...)"));
+                  + " (expected: Kubernetes 1.21 or later, where a policy can select a namespace by name)\n    fix: run all nodes in one namespace, and name peers by "
+                  + Option.NAMESPACE_LABEL));
     }
     return new NetworkPolicyPeerBuilder()
         .withNamespaceSelector(selector(namespaceLabels))

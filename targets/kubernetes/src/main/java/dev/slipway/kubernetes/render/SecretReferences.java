@@ -17,7 +17,15 @@ import java.util.function.Predicate;
 final class SecretReferences {
   // The values of these fields are not secret: they are readable on the rendered objects.
   private static final Set<String> PUBLIC =
-      Set.of("labels", "annotations", "nodeSelector", "patches");
+      Set.of(
+          "labels",
+          "annotations",
+          "claimAnnotations",
+          "brokerAnnotations",
+          "bootstrapAnnotations",
+          "logLevels",
+          "nodeSelector",
+          "patches");
 
   private SecretReferences() {}
 

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.spi;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.loading.ContextLoader;
 import dev.slipway.core.loading.ProviderSearch;
@@ -45,7 +46,7 @@ public final class ProviderSource {
     this.monitoring = search.of(MonitoringRenderer.class).all();
     if (monitoring.size() > 1) {
       throw new IllegalStateException(
-          "Both %s and %s render monitoring(...).\n  fix: remove one of the two from the class path"
+          "Both %s and %s render the monitoring.\n  fix: remove one of the two from the class path"
               .formatted(
                   monitoring.get(0).getClass().getName(), monitoring.get(1).getClass().getName()));
     }
@@ -123,7 +124,7 @@ public final class ProviderSource {
         .findFirst()
         .orElseThrow(() ->
             new MissingProviderException(
-                "a renderer of monitoring(...)", "dev.slipway:slipway-monitoring"));
+                "a renderer of " + Option.MONITORING, "dev.slipway:slipway-monitoring"));
   }
 
   /** Returns the additional {@linkplain Contributor#kinds() kinds} of objects for monitoring. */

@@ -47,7 +47,7 @@ final class Rules {
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("core", List.of()),
-              Map.entry("cli", List.of("core", "kubernetes")),
+              Map.entry("cli", List.of("core", "kubernetes", "strimzi")),
               Map.entry("dsl", List.of("core")),
               Map.entry("exposure", List.of("core", "kubernetes")),
               Map.entry("mesh.osm", List.of("core", "kubernetes")),
@@ -134,6 +134,8 @@ final class Rules {
   static final Set<String> ALLOWED_STATIC_STATE =
       Set.of(
           BASE + "backup.FolderStore.WRITTEN_HERE",
+          // Each thread has its own value, for the time of a call.
+          BASE + "core.advice.Spelling.CURRENT",
           BASE + "core.configuration.Configuration.WARNINGS",
           BASE + "core.internal.mapper.SpecJsonCodec.LAST",
           BASE + "embedded.internal.bundle.Checksum.KNOWN",
@@ -618,6 +620,9 @@ final class Rules {
               BASE + "kubernetes.internal.session",
               BASE + "kubernetes.internal.call",
               "..fixture.core..")
+          // It chooses only the wording of advice, and no decision depends on that.
+          .and()
+          .haveNameNotMatching(BASE + "core.advice.Spelling(\\$1)?")
           .should()
           .dependOnClassesThat()
           .areAssignableTo(ThreadLocal.class)

@@ -1,7 +1,6 @@
 package dev.slipway.it.json;
 
 import static dev.slipway.it.json.SpecDocuments.JSON;
-import static dev.slipway.it.json.SpecDocuments.ROOT;
 import static dev.slipway.it.json.SpecDocuments.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -9,65 +8,21 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.json.MalformedSpecException;
-import dev.slipway.core.json.SpecDocument;
-import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesResources;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the errors of documents against all stored specifications and the planner's sources. */
 class DocumentErrorsTest {
-  private static final Pattern LITERAL = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
-  private static final Pattern METHOD = Pattern.compile("(?<![\\w.\\\\])([a-z]\\w+)\\(");
-  private static final Pattern PROPERTY = Pattern.compile("(\\w+)(?=: |`$)");
-
-  /** The methods of targets and of tests that messages name. */
-  private static final Set<String> ONLY_IN_JAVA =
-      Set.of("dataIn", "ignoring", "ignoringMesh", "serversIn");
-
-  @Test
-  void hasPropertyForEachMethodInMessagesOfPlanner() throws IOException {
-    Set<String> methods = new TreeSet<>();
-    try (Stream<Path> files =
-        Files.walk(ROOT.resolve("core/src/main/java/dev/slipway/core/planning"))) {
-      files
-          .filter(Files::isRegularFile)
-          .flatMap(file -> LITERAL.matcher(SpecDocuments.text(file)).results())
-          .flatMap(literal -> METHOD.matcher(literal.group()).results())
-          .forEach(method -> methods.add(method.group(1)));
-    }
-    methods.removeAll(ONLY_IN_JAVA);
-    Set<String> properties = new HashSet<>();
-    tree(SpecJson.schema())
-        .findValues("properties")
-        .forEach(object -> object.fieldNames().forEachRemaining(properties::add));
-
-    assertThat(methods)
-        .hasSizeGreaterThan(60)
-        .allSatisfy(method -> {
-          String spelled = SpecDocument.spell(method + "(...)");
-          assertThat(spelled).as("add the method to DslNames").startsWith("`");
-          assertThat(PROPERTY.matcher(spelled).results().map(name -> name.group(1)).findFirst())
-              .hasValueSatisfying(name -> assertThat(properties).contains(name));
-        });
-  }
-
   @Test
   void findsExactlyThePlantedMistakes() throws IOException {
     Random random = new Random(118);

@@ -1,7 +1,6 @@
 package dev.slipway.it.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.json.SpecDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -112,6 +111,6 @@ final class PropertyReference {
   }
 
   private static String text(String description) {
-    return SpecDocument.spell(description).replaceAll("[|<*]", "\\\\$0");
+    return description.replaceAll("[|<*]", "\\\\$0");
   }
 }

@@ -40,6 +40,9 @@ final class Advice {
       return Optional.of(
           CallStep.attached(walk, "recoverPartitions()", KubernetesDeployment::recoverPartitions));
     }
+    if (fix.contains("`slipway recover ")) {
+      return Optional.of(walk.commands.consented("recover"));
+    }
     if (fix.matches("(?s).*\\bdeploy\\b.*") && !failed.isDeployment()) {
       return Optional.of(
           walk.calls.repair("deploy the stored specification").with(options(fix), List.of()));

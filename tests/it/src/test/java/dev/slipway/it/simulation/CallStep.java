@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.it.simulation.WalkCalls.Call;
@@ -29,6 +28,7 @@ enum CallStep implements Walk.Kind {
   FOLLOW(1, "follow"),
   REBALANCE(3, "rebalance"),
   RECOVER_PARTITIONS(2, "recoverPartitions"),
+  RESTART(2, "restart"),
   STOP_NODE(4, "stop", "kill", "start", "restart"),
   DELETE(4, "delete"),
   DELETE_WITH_VOLUMES(1, "deleteWithVolumes"),
@@ -65,7 +65,24 @@ enum CallStep implements Walk.Kind {
       case UPDATE ->
           calls.run(
               withOptions(calls.update(Edit.some(dice)), dice).with(List.of(), risks(dice)), dice);
-      case DELETE_TOPICS -> deleteTopic(walk, dice.topic(), dice);
+      case DELETE_TOPICS -> {
+        String topic = dice.topic();
+        deleteTopic(
+            walk,
+            topic,
+            Call.of(
+                "deleteTopics: " + topic,
+                target -> walk.simulation.callerOf(target).deleteTopics(target, Set.of(topic))),
+            dice);
+      }
+      case RESTART -> {
+        String[] nodes = nodes(dice).toArray(String[]::new);
+        calls.run(
+            Call.of(
+                "restart" + List.of(nodes),
+                target -> target.restart(Layout.CLUSTER, namespace, nodes)),
+            dice);
+      }
       case MAINTAIN ->
           calls.run(
               Call.of("maintain()", target -> target.maintain(Layout.CLUSTER, namespace)), dice);
@@ -86,10 +103,19 @@ enum CallStep implements Walk.Kind {
         calls.run(calls.deploy(dice.chance(60) ? Edit.NONE : Edit.some(dice)), dice);
       }
       case DELETE_WITH_VOLUMES -> {
-        deleteWithVolumes(walk);
+        deleteWithVolumes(
+            walk, attached(walk, "deleteWithVolumes()", KubernetesDeployment::deleteWithVolumes));
         calls.run(calls.deploy(Edit.NONE), dice);
       }
-      case RESTORE -> restore(walk, dice);
+      case RESTORE ->
+          restore(
+              walk,
+              backup ->
+                  attached(
+                      walk,
+                      "restore()",
+                      kafka -> kafka.restore().acceptRetentionLoss().from(backup)),
+              dice);
       case TAKEOVER -> walk.foreign.ifPresent(release -> takeOver(walk, release, dice));
       case FOLLOW_ERROR ->
           calls
@@ -142,18 +168,24 @@ enum CallStep implements Walk.Kind {
         });
   }
 
-  private static void deleteTopic(Walk walk, String topic, Dice dice) {
+  /** Returns one broker's pod, or none for all nodes. */
+  static List<String> nodes(Dice dice) {
+    return dice.chance(50) ? List.of() : List.of(Layout.CLUSTER + "-broker-" + dice.broker());
+  }
+
+  static void deleteTopic(Walk walk, String topic, Call deletion, Dice dice) {
     walk.calls.run(
-        Call.of(
-            "deleteTopics: " + topic,
-            target -> {
+        new Call(
+            deletion.text(),
+            deletion.way(),
+            (call, target) -> {
               walk.tell(() -> {
                 walk.records.giveUp(topic::equals);
                 walk.records.setDeleted(Set.of(topic));
                 walk.irreversible.requestDeletion(("topic " + topic)::equals);
               });
               try {
-                walk.simulation.callerOf(target).deleteTopics(target, Set.of(topic));
+                deletion.work().accept(call, target);
               } finally {
                 walk.tell(() -> walk.records.setDeleted(Set.of()));
               }
@@ -161,37 +193,40 @@ enum CallStep implements Walk.Kind {
         dice);
   }
 
-  private static boolean deleteWithVolumes(Walk walk) {
+  static boolean deleteWithVolumes(Walk walk, Call deletion) {
     return walk.calls.run(
-        attached(
-            walk,
-            "deleteWithVolumes()",
-            kafka -> {
-              walk.tell(() -> {
-                walk.records.giveUp(topic -> true);
-                walk.access.lift(denial -> true);
-                walk.access.forgetGrants(principal -> true);
-                walk.irreversible.requestDeletion(name -> true);
-              });
-              kafka.deleteWithVolumes();
+        new Call(
+            deletion.text(),
+            deletion.way(),
+            (call, target) -> {
+              // Without its state, the call finds no cluster.
+              if (walk.calls.hasState()) {
+                walk.tell(() -> {
+                  walk.records.giveUp(topic -> true);
+                  walk.access.lift(denial -> true);
+                  walk.access.forgetGrants(principal -> true);
+                  walk.irreversible.requestDeletion(name -> true);
+                });
+              }
+              deletion.work().accept(call, target);
             }));
   }
 
   /** Replaces the cluster by a new one with its backup, and repeats a restore that fails. */
-  private static void restore(Walk walk, Dice dice) {
+  static void restore(Walk walk, Function<ModelBackup, Call> from, Dice dice) {
     if (!KafkaToolStep.serves(walk)) {
       return;
     }
-    BackupStore backup;
+    ModelBackup backup;
     try {
       backup = ModelBackup.of(walk.simulation);
     } catch (ProvisioningException unavailable) {
       return;
     }
     walk.note("backup()");
-    if (deleteWithVolumes(walk) && walk.calls.run(walk.calls.deploy(Edit.NONE))) {
-      Call restore =
-          attached(walk, "restore()", kafka -> kafka.restore().acceptRetentionLoss().from(backup));
+    Call deletion = attached(walk, "deleteWithVolumes()", KubernetesDeployment::deleteWithVolumes);
+    if (deleteWithVolumes(walk, deletion) && walk.calls.run(walk.calls.deploy(Edit.NONE))) {
+      Call restore = from.apply(backup);
       walk.tell(walk.records::beginRestore);
       if (!walk.calls.run(restore, dice)) {
         walk.calls.run(restore);

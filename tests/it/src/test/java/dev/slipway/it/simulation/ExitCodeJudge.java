@@ -29,6 +29,13 @@ final class ExitCodeJudge {
     }
   }
 
+  void checkChange(String verb, CommandRun run, List<Write> writes) {
+    check(verb, run, Set.of(0, 1, 3));
+    if (run.err().contains("not accepted")) {
+      requireNone(verb + " has no consent", writes);
+    }
+  }
+
   void checkDiff(CommandRun run, ClusterSpec file, List<Write> writes) {
     check("diff", run, Set.of(0, 1, 2, 3));
     requireNone("diff only reads", writes);

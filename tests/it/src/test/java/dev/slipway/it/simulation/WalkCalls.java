@@ -1,6 +1,7 @@
 package dev.slipway.it.simulation;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
@@ -86,6 +87,8 @@ final class WalkCalls {
     METHOD,
     /** The command {@code apply}. */
     APPLY,
+    /** Another command that changes the cluster. */
+    COMMAND,
     /** A command that only reads. */
     QUERY
   }
@@ -116,7 +119,7 @@ final class WalkCalls {
     }
 
     boolean isCommand() {
-      return way == Way.APPLY || way == Way.QUERY;
+      return way == Way.APPLY || way == Way.COMMAND || way == Way.QUERY;
     }
 
     Call with(Collection<Option> moreOptions, Collection<Risk.Kind> moreRisks) {

@@ -1,6 +1,8 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.backup.FolderStore;
 import dev.slipway.cli.CommandRun;
+import dev.slipway.core.internal.system.FileTree;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.it.simulation.WalkCalls.Call;
@@ -8,11 +10,17 @@ import dev.slipway.it.simulation.WalkCalls.Option;
 import dev.slipway.it.simulation.WalkCalls.Way;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +35,7 @@ final class WalkCommands {
 
   private static final SpecJson JSON = SpecJson.create();
   private static final Pattern APPROVAL = Pattern.compile("(?m)^Approval: (\\S+)");
+  private static final Pattern ADVISED_APPROVAL = Pattern.compile("pass --approval (\\S+)");
 
   private final Walk walk;
   private final Simulation simulation;
@@ -134,6 +143,76 @@ final class WalkCommands {
         });
   }
 
+  /** Returns a command for the running cluster. */
+  Call command(String verb, String... more) {
+    return new Call(
+        ("slipway " + verb + " " + String.join(" ", more)).strip(),
+        Way.COMMAND,
+        (call, target) -> requireSuccess(runForCluster(target, verb, List.of(more))));
+  }
+
+  /** Returns a command that is refused without consent, and then gets the advised approval. */
+  Call consented(String verb, String... more) {
+    return new Call(
+        ("slipway " + verb + " " + String.join(" ", more)).strip() + " with consent",
+        Way.COMMAND,
+        (call, target) -> {
+          CommandRun first = runForCluster(target, verb, List.of(more));
+          Matcher advice = ADVISED_APPROVAL.matcher(first.err());
+          requireSuccess(
+              advice.find()
+                  ? runForCluster(
+                      target,
+                      verb,
+                      Stream.concat(Stream.of(more), Stream.of("--approval", advice.group(1)))
+                          .toList())
+                  : first);
+        });
+  }
+
+  /** Returns a restore from a folder with the files of a backup. */
+  Call restore(ModelBackup backup) {
+    return new Call(
+        "slipway restore",
+        Way.COMMAND,
+        (call, target) -> {
+          try {
+            Path folder = Files.createTempDirectory("slipway-walk");
+            try {
+              FolderStore store = new FolderStore(folder);
+              for (Map.Entry<String, byte[]> file : backup.files.entrySet()) {
+                store.write(file.getKey(), out -> out.write(file.getValue()));
+              }
+              requireSuccess(
+                  runForCluster(
+                      target, "restore", List.of(folder.toString(), "--accept-retention-loss")));
+            } finally {
+              FileTree.delete(folder);
+            }
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  private CommandRun runForCluster(KubernetesTarget target, String verb, List<String> more) {
+    List<String> arguments =
+        new ArrayList<>(List.of(verb, Layout.CLUSTER, "-n", simulation.namespace));
+    arguments.addAll(more);
+    CommandRun run = CommandRun.of(target, "", arguments);
+    if (simulation.callerOf(target).isKilled()) {
+      throw new Caller.Killed();
+    }
+    exitCodes.checkChange(verb, run, simulation.callerOf(target).parts);
+    return run;
+  }
+
+  private static void requireSuccess(CommandRun run) {
+    if (run.exitCode() != 0) {
+      throw new Failed(run);
+    }
+  }
+
   private static Optional<String> approval(CommandRun diff) {
     return APPROVAL.matcher(diff.out()).results().map(line -> line.group(1)).findFirst();
   }
@@ -162,9 +241,7 @@ final class WalkCommands {
   private void apply(Call call, KubernetesTarget target, ClusterSpec spec, List<String> consent) {
     CommandRun run = run("apply", call, target, spec, consent);
     exitCodes.checkApply(run, spec, simulation.callerOf(target).parts);
-    if (run.exitCode() != 0) {
-      throw new Failed(run);
-    }
+    requireSuccess(run);
   }
 
   private CommandRun run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.slipway.bitnami.BitnamiRelease;
+import dev.slipway.cli.CommandRun;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -28,7 +29,7 @@ class WalkTest {
           """
           attach backup bootstrapListener bootstrapServers broker brokersInRack checkExposures clientProperties
           clientSettings clientSettingsAs close closeAndKeep clusters controller deletion deletionWithVolumes
-          diagnose diff endsWithProcess equals exists hashCode id inspect isReused jmx lastLogLines manifests
+          diagnose diff diffDeleteTopics diffRestart recovery endsWithProcess equals exists hashCode id inspect isReused jmx lastLogLines manifests
           name network nodes page pause place plan prometheus rehearse resume role server spec state status
           toString verify waysIn zookeeperConnect zookeeperConnectFromOutside\
           """
@@ -56,9 +57,31 @@ class WalkTest {
     }
     changing.removeAll(WITHOUT_CHANGE);
 
-    assertThat(Stream.of(CallStep.values()).flatMap(step -> step.methods.stream()))
+    assertThat(
+            Stream.concat(
+                    Stream.of(CallStep.values()).flatMap(step -> step.methods.stream()),
+                    Stream.of(CommandStep.values()).flatMap(step -> step.methods.stream()))
+                .distinct())
         .as("Add a step to CallStep for each public method that changes a cluster")
         .containsExactlyInAnyOrderElementsOf(changing);
+  }
+
+  @Test
+  void hasStepForEachCommandThatChangesCluster() {
+    assertThat(CommandRun.names())
+        .as("Add a step to CommandStep for each command that changes a cluster")
+        .filteredOn(
+            name -> Stream.of(CommandStep.values()).noneMatch(step -> step.verb.equals(name)))
+        .containsExactlyInAnyOrder(
+            "backup",
+            "completion",
+            "diagnose",
+            "get",
+            "import",
+            "list",
+            "render",
+            "validate",
+            "verify");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.access.Reach;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.PrintableText;
@@ -63,9 +64,11 @@ final class AccessChecks {
               + consequence(port),
           (port.server() == PortAccess.Server.KAFKA ? requireCredentials() + ", or " : "")
               + (exposure.sourceRanges().isEmpty()
-                  ? "add sourceRange(...) to the exposure"
+                  ? "add " + Option.SOURCE_RANGE + " to the exposure"
                   : "narrow the source ranges")
-              + "; if everybody is meant, add openToAll() to the exposure");
+              + "; if everybody is meant, add "
+              + Option.OPEN_TO_ALL
+              + " to the exposure");
     }
     if (port.server() == PortAccess.Server.KAFKA && inputs.mesh().isPresent() && !port.encrypts()) {
       warnOfBypassedMesh(port, exposure);
@@ -80,15 +83,17 @@ final class AccessChecks {
                   ? "The port is open on the Kubernetes nodes. "
                   : "The port is open behind a proxy. ")
               + consequence(port),
-          (port.server() == PortAccess.Server.KAFKA ? requireCredentials() : "use portForward()")
+          (port.server() == PortAccess.Server.KAFKA
+                  ? requireCredentials()
+                  : "use " + Option.PORT_FORWARD)
               + ", or restrict access to the port with a firewall");
     }
   }
 
   private String requireCredentials() {
     return inputs.security().isPresent()
-        ? "give the listener an authentication(...), such as SCRAM_SHA_512"
-        : "add secured(...)";
+        ? "give the listener an " + Option.AUTHENTICATION + ", such as SCRAM_SHA_512"
+        : "add " + Option.SECURED;
   }
 
   private static String consequence(PortAccess port) {
@@ -153,8 +158,10 @@ final class AccessChecks {
                 + ", through the listener "
                 + PrintableText.of(port.name())
                 + ".",
-            "give the ACL to each user that needs it; if these clients are meant, add"
-                + " allowUnlistedUsers(true) to secured(...)");
+            "give the ACL to each user that needs it; if these clients are meant, add "
+                + Option.ALLOW_UNLISTED_USERS.with(true)
+                + " to "
+                + Option.SECURED);
       }
     }
   }

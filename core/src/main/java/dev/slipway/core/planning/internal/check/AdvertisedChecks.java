@@ -3,6 +3,8 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExposureNeeds;
@@ -97,7 +99,7 @@ public final class AdvertisedChecks {
               + " for "
               + Quantities.count(inputs.brokers(), "broker")
               + ".",
-          "set a host for each broker, or one for all with host(...)");
+          "set a host for each broker, or one for all with " + Option.HOST);
     }
   }
 
@@ -133,7 +135,8 @@ public final class AdvertisedChecks {
                 "an address that no broker and no other listener has",
                 given.needs().bootstrapHost().isPresent()
                     ? "set another host for the bootstrap address"
-                    : "give the bootstrap load balancer its own address with bootstrapAddress(...)"));
+                    : "give the bootstrap load balancer its own address with "
+                        + Option.BOOTSTRAP_ADDRESS));
   }
 
   private static Stream<Endpoint> addresses(ListenerPlan listener) {
@@ -160,9 +163,10 @@ public final class AdvertisedChecks {
               + listener.exposure().orElseThrow().kind()
               + " needs TLS. The proxy selects the broker by the host name in the TLS handshake.",
           (inputs.security().isPresent()
-                  ? "remove plaintext(...) from the listener"
-                  : "add secured()")
-              + ", or use loadBalancerPerBroker()");
+                  ? "remove " + Option.PLAINTEXT + " from the listener"
+                  : "add " + Option.SECURED.with())
+              + ", or use "
+              + Option.LOAD_BALANCER_PER_BROKER);
     }
     given
         .needs()
@@ -210,7 +214,12 @@ public final class AdvertisedChecks {
           "addresses of Kubernetes nodes",
           "The brokers advertise the addresses of Kubernetes nodes. If such a node"
               + " fails or is replaced, clients can't reach the broker that advertises it.",
-          "set DNS names with hostTemplate(...), or use loadBalancerPerBroker() or tlsPassthrough(...)");
+          "set DNS names with "
+              + Option.HOST_TEMPLATE
+              + ", or use "
+              + Option.LOAD_BALANCER_PER_BROKER
+              + " or "
+              + Option.TLS_PASSTHROUGH.with(Options.ANY));
     }
     Set<String> hosts =
         brokers.stream()
@@ -227,7 +236,7 @@ public final class AdvertisedChecks {
               .map(host -> host + " (" + kubernetesNodes.kinds(host).iterator().next() + ")")
               .collect(Collectors.joining(", ")),
           "addresses of one type, so that a client that reaches one broker reaches all",
-          "choose the type with prefer(...), or set the hosts");
+          "choose the type with " + Option.PREFER + ", or set the hosts");
     }
     common.stream()
         .findFirst()
@@ -250,7 +259,8 @@ public final class AdvertisedChecks {
                     + ".",
                 "give these nodes an "
                     + kind
-                    + ", or choose another type of address with prefer(...)");
+                    + ", or choose another type of address with "
+                    + Option.PREFER);
           }
         });
     new TreeMap<>(kubernetesNodes.silent(hosts))
@@ -317,8 +327,12 @@ public final class AdvertisedChecks {
                     .map(node -> node.name() + ": " + node.state().words())
                     .toList()),
             "a node that is ready, not cordoned, and has an address",
-            "repair or uncordon a node, or set the host with host(...), hosts(...) or"
-                + " hostTemplate(...)");
+            "repair or uncordon a node, or set the host with "
+                + Option.HOST
+                + ", "
+                + Option.HOSTS
+                + " or "
+                + Option.HOST_TEMPLATE);
         return;
       }
       problems.error(
@@ -327,8 +341,13 @@ public final class AdvertisedChecks {
           "none",
           "The brokers should advertise addresses of Kubernetes nodes, but Slipway"
               + " can't see any node.",
-          "set the advertised host with host(...), hosts(...) or hostTemplate(...),"
-              + " or grant 'list' on nodes");
+          "set the advertised host with "
+              + Option.HOST
+              + ", "
+              + Option.HOSTS
+              + " or "
+              + Option.HOST_TEMPLATE
+              + ", or grant 'list' on nodes");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.StorageSpec;
@@ -36,7 +37,9 @@ final class DurabilityChecks {
                     + " have none. If their pods are lost together,"
                     + " the metadata is lost, and the"
                     + " brokers can't use their data.",
-                "set storage(persistent(...)) for the "
+                "set "
+                    + Option.STORAGE.with(Option.PERSISTENT)
+                    + " for the "
                     + plural(role)
                     + " too, before the first deployment");
           }
@@ -58,7 +61,7 @@ final class DurabilityChecks {
               + (lacksMemory ? "memory" + (lacksCpu ? " or CPU" : "") : "CPU")
               + ", so a busy Kubernetes node "
               + (lacksMemory ? "evicts them first." : "slows them down first."),
-          "use resources(r -> r.memory(...).cpu(...))");
+          "use " + Option.RESOURCES.having(Option.MEMORY.and(Option.CPU)));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;
@@ -94,8 +96,13 @@ final class ExposedPortChecks {
               + " JMX clients. The exposure "
               + exposedPort.exposure().kind()
               + " doesn't set them.",
-          "use nodePortPerBroker().from(...), portForward().from(...), or given(...).from(...) for"
-              + " your own load balancer");
+          "use "
+              + Option.NODE_PORT_PER_BROKER.and(Option.FROM)
+              + ", "
+              + Option.PORT_FORWARD.and(Option.FROM)
+              + ", or "
+              + Option.GIVEN.with(Options.ANY).and(Option.FROM)
+              + " for your own load balancer");
     }
   }
 
@@ -123,10 +130,12 @@ final class ExposedPortChecks {
       return;
     }
     if (isZooKeeper(exposedPort)) {
-      reportExcludedPort(exposedPort, "the brokers", "use portForward()");
+      reportExcludedPort(exposedPort, "the brokers", "use " + Option.PORT_FORWARD);
     } else if (exposedPort.of() instanceof Party.Companion && isReadInside()) {
       reportExcludedPort(
-          exposedPort, "the clients of readBy(...)", "use portForward(), or leave readBy(...) out");
+          exposedPort,
+          "the clients of " + Option.READ_BY,
+          "use " + Option.PORT_FORWARD + ", or leave " + Option.READ_BY + " out");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
@@ -57,7 +58,9 @@ public final class FeatureChecks {
           // Without it, the cluster would have no quorum.
           case EXISTING_ZOOKEEPER -> "";
           case SASL ->
-              "use password(user, password) in place of the Secret, call ignoring(Feature.SASL) of the target, ";
+              "use "
+                  + Option.PASSWORD
+                  + " in place of the Secret, call ignoring(Feature.SASL) of the target, ";
           case MESH -> "call ignoringMesh() of the target, ";
           default -> "call ignoring(Feature." + feature + ") of the target, ";
         };

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.Principals;
 import dev.slipway.core.internal.text.PrintedSubject;
 import dev.slipway.core.model.Authentication;
@@ -61,8 +62,8 @@ final class IdentityChecks {
           ProblemCode.LISTENER_SECURITY,
           place + "issuingCaOnly",
           true,
-          "The listener lacks clientCa(...), whose Secret has the issuing CA.",
-          "add clientCa(...) to the listener");
+          "The listener lacks " + Option.CLIENT_CA + ", whose Secret has the issuing CA.",
+          "add " + Option.CLIENT_CA + " to the listener");
     }
     listener.oauth().ifPresent(provider -> checkProvider(place + "oauth.", provider));
     if (listener.clientCa().isPresent()
@@ -73,7 +74,7 @@ final class IdentityChecks {
           place + "clientCa",
           listener.clientCa().get(),
           "A forwarded port can't pass on a certificate of another CA, since Slipway lacks its key.",
-          "use another exposure, or remove clientCa(...)");
+          "use another exposure, or remove " + Option.CLIENT_CA);
     }
   }
 
@@ -120,7 +121,7 @@ final class IdentityChecks {
           place + "ca",
           provider.ca().get(),
           "The provider has a CA, but the address of its keys doesn't use TLS.",
-          "use an address with https://, or remove ca(...)");
+          "use an address with https://, or remove " + Option.CA);
     } else if (url.group(1).equals("http")
         && inputs.facts() instanceof KubernetesFacts
         && !isInMesh(url.group(2))) {
@@ -148,7 +149,7 @@ final class IdentityChecks {
             place,
             "none",
             "The user has no subject, which EXTERNAL_TLS requires.",
-            "add subject(...), as in subject(\"CN=" + user.name() + "\")");
+            "add " + Option.SUBJECT + ", as in " + Option.SUBJECT.with("CN=" + user.name()));
       }
       return;
     }
@@ -160,7 +161,7 @@ final class IdentityChecks {
           place,
           subject,
           "Only a user with EXTERNAL_TLS or OAUTH has a subject.",
-          "remove subject(...), or the user's other authentication");
+          "remove " + Option.SUBJECT + ", or the user's other authentication");
     } else if (way == Authentication.EXTERNAL_TLS) {
       checkSubject(place, subject);
     }
@@ -188,7 +189,8 @@ final class IdentityChecks {
           place,
           subject,
           "the subject of a certificate, such as CN=billing,O=Acme",
-          "write what 'openssl x509 -noout -subject -nameopt RFC2253,oid,dump_all' prints after 'subject='; for the name in a token, add authentication(OAUTH)");
+          "write what 'openssl x509 -noout -subject -nameopt RFC2253,oid,dump_all' prints after 'subject='; for the name in a token, add "
+              + Option.AUTHENTICATION.with(Authentication.OAUTH));
     } else if (List.of("CN=" + MutualTls.ADMIN, "CN=" + MutualTls.NODES).contains(name.get())) {
       problems.error(
           ProblemCode.USER_INVALID,
@@ -211,7 +213,7 @@ final class IdentityChecks {
           "security.allowAnonymous",
           true,
           "Anonymous clients are allowed, but each listener requires credentials.",
-          "use secured(...) without allowAnonymous(true)");
+          "use " + Option.SECURED + " without " + Option.ALLOW_ANONYMOUS.with(true));
     }
     security.users().stream()
         .filter(user ->
@@ -222,7 +224,14 @@ final class IdentityChecks {
                 ProblemCode.USER_INVALID,
                 "security.users[" + user.name() + "].name",
                 user.name(),
-                "With encrypted() or allowAnonymous(true), the user 'anonymous' stands for all clients without credentials.",
-                "remove the user, or use secured(...) without allowAnonymous(true)"));
+                "With "
+                    + Option.ENCRYPTED
+                    + " or "
+                    + Option.ALLOW_ANONYMOUS.with(true)
+                    + ", the user 'anonymous' stands for all clients without credentials.",
+                "remove the user, or use "
+                    + Option.SECURED
+                    + " without "
+                    + Option.ALLOW_ANONYMOUS.with(true)));
   }
 }

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.image.KafkaImage;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ConsumerLagSpec;
@@ -50,7 +51,7 @@ final class ImageChecks {
                     "kafka.image",
                     kafka.image().orElseThrow(),
                     "an image of Kafka " + kafka.version() + ", as in kafka.version",
-                    "set version(...) to the version in the image"));
+                    "set " + Option.VERSION + " to the version in the image"));
         checkPublished(
             "kafka.version",
             kafka.version(),
@@ -97,7 +98,7 @@ final class ImageChecks {
           "There is no image "
               + PrintableText.of(official)
               + ", since the tags have three numbers.",
-          "set a version with three numbers, or set image(...)");
+          "set a version with three numbers, or set " + Option.IMAGE);
     }
   }
 }

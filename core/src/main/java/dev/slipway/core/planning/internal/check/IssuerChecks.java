@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
@@ -58,7 +59,12 @@ final class IssuerChecks {
           place(user),
           user.issuer().get(),
           "Only a user with EXTERNAL_TLS or OAUTH has an issuer.",
-          "remove issuer(...), or add subject(...) or authentication(OAUTH)");
+          "remove "
+              + Option.ISSUER
+              + ", or add "
+              + Option.SUBJECT
+              + " or "
+              + Option.AUTHENTICATION.with(Authentication.OAUTH));
       return;
     }
     List<Issuer> trusted = Issuer.all(security, named.get().kind());
@@ -70,8 +76,8 @@ final class IssuerChecks {
           user.issuer().get(),
           "one of " + names(trusted),
           named.get().kind() == Authentication.OAUTH
-              ? "use the issuer(...) of a listener's oauth(...)"
-              : "use the name in a listener's clientCa(...)");
+              ? "use the " + Option.ISSUER + " of a listener's " + Option.OAUTH
+              : "use the name in a listener's " + Option.CLIENT_CA);
     }
   }
 
@@ -86,7 +92,7 @@ final class IssuerChecks {
           LISTENERS,
           names(sharing),
           "These issuers have the same principals in the running cluster, so each can act as a user of another one.",
-          "add issuer(...) to each of their users; the brokers then restart");
+          "add " + Option.ISSUER + " to each of their users; the brokers then restart");
       return;
     }
     users(security, kind)
@@ -99,7 +105,7 @@ final class IssuerChecks {
                 "Another user names its issuer, which separates the users of "
                     + names(sharing)
                     + ". The clients of this user may depend on any of these issuers.",
-                "add issuer(...) to this user too"));
+                "add " + Option.ISSUER + " to this user too"));
   }
 
   /** Refuses a change that gives the ACLs of the first issuer's users to another issuer. */
@@ -119,7 +125,7 @@ final class IssuerChecks {
           LISTENERS,
           first.get().name(),
           takeover,
-          "in secured(...), name a listener of " + names(kept.subList(0, 1)) + " first");
+          "in " + Option.SECURED + ", name a listener of " + names(kept.subList(0, 1)) + " first");
     } else if (Issuer.all(deployed, kind).contains(first.get())
         && users(deployed, kind)
             .anyMatch(user -> Issuer.namedBy(user).map(running::contains).orElse(true))) {
@@ -131,7 +137,9 @@ final class IssuerChecks {
           takeover,
           "first remove the users of "
               + names(running)
-              + " or give them another issuer(...), and deploy; then remove the listener");
+              + " or give them another "
+              + Option.ISSUER
+              + ", and deploy; then remove the listener");
     }
   }
 

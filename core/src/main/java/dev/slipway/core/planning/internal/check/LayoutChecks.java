@@ -2,6 +2,8 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
@@ -165,7 +167,7 @@ final class LayoutChecks {
             "ports[" + port.use() + "].number",
             port.number().getAsInt(),
             "A layout can't set the number of this port.",
-            "set the number with clientPort(...) or internalPort(...)");
+            "set the number with " + Option.CLIENT_PORT + " or " + Option.INTERNAL_PORT);
       }
     }
     for (Use use : specified.isEmpty() ? Set.<Use>of() : possible) {
@@ -221,7 +223,7 @@ final class LayoutChecks {
           attribute,
           name,
           "a name that no other listener has",
-          "rename the new listener, as in expose(\"partners\", ...)");
+          "rename the new listener, as in " + Option.EXPOSE.with("partners", Options.ANY));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
@@ -21,7 +22,7 @@ final class ListenerSecurityChecks {
     if (inputs.security().isPresent() || inputs.sasl().isPresent() || inputs.hasSaslInSettings()) {
       return;
     }
-    String fix = "remove the setting; for TLS or SASL, use secured(...)";
+    String fix = "remove the setting; for TLS or SASL, use " + Option.SECURED;
     check("kafka.settings", inputs.spec().kafka().settings(), inputs, fix, problems);
     inputs
         .kraft()

@@ -1,5 +1,8 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.Secrets;
@@ -22,49 +25,64 @@ public final class MaskedSecretChecks {
         .zookeeper()
         .ifPresent(zookeeper -> {
           checks.checkSettings("zookeeper", zookeeper.settings());
-          checks.checkEnvironment("zookeeper", zookeeper.pod());
+          checks.checkPod("zookeeper", zookeeper.pod());
         });
     inputs
         .kraft()
         .ifPresent(kraft -> {
           checks.checkSettings("kraft", kraft.settings());
-          checks.checkEnvironment("kraft", kraft.pod());
+          checks.checkPod("kraft", kraft.pod());
         });
     checks.checkSettings("kafka", inputs.spec().kafka().settings());
-    checks.checkEnvironment("kafka", inputs.spec().kafka().pod());
+    checks.checkPod("kafka", inputs.spec().kafka().pod());
     inputs
         .sasl()
         .map(SaslSpec::passwords)
         .orElse(Map.of())
         .forEach((user, password) ->
             checks.check(
-                "kafka.sasl.passwords[" + user + "]", password, "password(\"" + user + "\", ...)"));
+                "kafka.sasl.passwords[" + user + "]",
+                password,
+                Option.PASSWORD.with(user, Options.ANY)));
     inputs
         .spec()
         .kafka()
         .topics()
         .forEach(
             topic -> checks.checkSettings("kafka.topics[" + topic.name() + "]", topic.settings()));
+    for (int i = 0; i < inputs.spec().patches().size(); i++) {
+      for (PatchOperation operation : inputs.spec().patches().get(i).operations()) {
+        checks.check(
+            "patches[" + i + "]", String.valueOf(operation.value().orElse("")), Option.PATCH);
+      }
+    }
   }
 
   private void checkSettings(String of, Map<String, String> settings) {
     settings.forEach((key, value) -> {
       if (Secrets.isSecret(key)) {
-        check(of + ".settings[" + key + "]", value, "setting(\"" + key + "\", ...)");
+        check(of + ".settings[" + key + "]", value, Option.SETTING.with(key, Options.ANY));
       }
     });
   }
 
-  private void checkEnvironment(String of, PodSpec pod) {
+  private void checkPod(String of, PodSpec pod) {
+    // Earlier versions stored no annotation whose name indicates a secret.
+    pod.claimAnnotations()
+        .forEach((key, value) ->
+            check(
+                of + ".pod.claimAnnotations[" + key + "]",
+                value,
+                Option.CLAIM_ANNOTATION.with(key, Options.ANY)));
     pod.environment()
         .forEach((name, value) ->
             check(
                 of + ".pod.environment[" + name + "]",
                 value,
-                "environment(\"" + name + "\", ...)"));
+                Option.ENVIRONMENT.with(name, Options.ANY)));
   }
 
-  private void check(String place, String value, String word) {
+  private void check(String place, String value, Options option) {
     if (Secrets.isMasked(value)) {
       problems.error(
           ProblemCode.VALUE_MASKED,
@@ -72,7 +90,7 @@ public final class MaskedSecretChecks {
           value,
           "The value is only the placeholder of a secret. The specification was read"
               + " from a source that masks secrets.",
-          "set the real value with " + word);
+          "set the real value with " + option);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.MeshRules;
@@ -54,8 +55,8 @@ public final class MeshChecks {
           ProblemCode.CLIENTS_UNENFORCED,
           "clients",
           spec.clients(),
-          "Without a mesh, allow(...) has no effect, so other clients can connect too.",
-          "add mesh(...), or leave allow(...) out");
+          "Without a mesh, " + Option.ALLOW + " has no effect, so other clients can connect too.",
+          "add " + Option.MESH + ", or leave " + Option.ALLOW + " out");
     }
   }
 
@@ -103,8 +104,10 @@ public final class MeshChecks {
               + mesh.kind()
               + " checks its policies only in the client's sidecar. The sidecars of the"
               + " brokers accept every member of the mesh.",
-          "do not rely on this mesh alone; restrict clients with secured(...) or"
-              + " networkPolicies(...)");
+          "do not rely on this mesh alone; restrict clients with "
+              + Option.SECURED
+              + " or "
+              + Option.NETWORK_POLICIES);
     }
     if (inputs.spec().quorum() instanceof ExistingZooKeeper existing) {
       problems.warning(

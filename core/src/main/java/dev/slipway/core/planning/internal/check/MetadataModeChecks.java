@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -53,8 +54,8 @@ final class MetadataModeChecks {
                     + ". The metadata can't be moved to "
                     + PrintableText.of(keeper(inputs.spec().quorum()))
                     + ".",
-                "keep the deployed quorum, or create a new, empty cluster under another"
-                    + " name; a deployment can only migrate from ZooKeeper to kraft(n)"));
+                "keep the deployed quorum, or create a new, empty cluster under another name; a deployment can only migrate from ZooKeeper to "
+                    + Option.KRAFT));
   }
 
   /** Returns the quorum with the metadata. Controllers have it when a migration is finalized. */

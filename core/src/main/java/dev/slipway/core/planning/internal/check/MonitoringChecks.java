@@ -1,6 +1,8 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.metric.ExporterRules;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.MonitoringSpec;
@@ -61,9 +63,11 @@ final class MonitoringChecks {
                 ProblemCode.SETTING_OWNED,
                 "zookeeper.settings[" + setting.getKey() + "]",
                 setting.getValue(),
-                "Slipway manages this setting, since monitoring(...) collects the metrics"
-                    + " of the nodes.",
-                "remove the setting, or use monitoring(m -> m.nodes(false))"));
+                "Slipway manages this setting, since "
+                    + Option.MONITORING
+                    + " collects the metrics of the nodes.",
+                "remove the setting, or use "
+                    + Option.MONITORING.having(Option.NODES.with(false))));
   }
 
   /**
@@ -93,7 +97,7 @@ final class MonitoringChecks {
                 "monitoring.prometheus.resources.heap",
                 heap,
                 "Prometheus has no heap size, since it doesn't run in a JVM.",
-                "replace heap(...) with memory(...)"));
+                "replace " + Option.HEAP + " with " + Option.MEMORY));
     if (prometheus.interval().compareTo(prometheus.alertAfter()) > 0) {
       problems.error(
           ProblemCode.MONITORING_VALUE,
@@ -104,7 +108,7 @@ final class MonitoringChecks {
               + ", since Prometheus scrapes only every "
               + Quantities.duration(prometheus.interval())
               + ".",
-          "set a shorter interval(...), or a longer alertAfter(...)");
+          "set a shorter " + Option.INTERVAL + ", or a longer " + Option.ALERT_AFTER);
     }
     if (prometheus.interval().compareTo(MAX_INTERVAL) > 0) {
       problems.error(
@@ -124,19 +128,19 @@ final class MonitoringChecks {
           "rulesConfigMap",
           spec.rulesConfigMap().get(),
           "The rules have two sources.",
-          "use either rules(...) or rulesConfigMap(...)");
+          "use either " + Option.RULES + " or " + Option.RULES_CONFIG_MAP);
     } else if (spec.rulesKey().isPresent() && spec.rulesConfigMap().isEmpty()) {
       rejectRules(
           "rulesKey",
           spec.rulesKey().get(),
           "The key of the rules is set, but their ConfigMap is not.",
-          "add rulesConfigMap(...), or remove rulesKey(...)");
+          "add " + Option.RULES_CONFIG_MAP + ", or remove " + Option.RULES_KEY);
     } else if (!spec.nodes() && spec.rules().or(spec::rulesConfigMap).isPresent()) {
       rejectRules(
           "nodes",
           "false",
           "The nodes have rules for metrics, but serve no metrics.",
-          "remove nodes(false), or the rules");
+          "remove " + Option.NODES.with(false) + ", or the rules");
     } else if (spec.rulesConfigMap().isPresent()
         && inputs.facts() instanceof KubernetesFacts facts
         && facts.metricRules().isEmpty()) {
@@ -145,7 +149,7 @@ final class MonitoringChecks {
           "monitoring.rulesConfigMap",
           spec.rulesConfigMap().get(),
           "The ConfigMap was not read, so these manifests lack its rules.",
-          "deploy with KubernetesTarget, or pass the text to rules(...)");
+          "deploy with " + Operation.DEPLOY + ", or pass the text to " + Option.RULES);
     }
     try {
       spec.rules().ifPresent(ExporterRules::parse);

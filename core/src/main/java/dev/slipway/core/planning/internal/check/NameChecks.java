@@ -1,5 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MonitoringSpec;
@@ -117,7 +119,7 @@ public final class NameChecks {
             place,
             name,
             "a unique name for each listener",
-            "give the listener another name, as in expose(\"partners\", ...)");
+            "give the listener another name, as in " + Option.EXPOSE.with("partners", Options.ANY));
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.network.NetworkPeers;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureNeeds.ServiceType;
@@ -80,8 +81,11 @@ final class NetworkPolicyChecks {
                 + ". Clients of "
                 + listener.exposure().orElseThrow().kind()
                 + " have no namespace or labels, and would be locked out.",
-            "remove this client(...), and restrict external clients with"
-                + " sourceRange(...) or a firewall");
+            "remove this "
+                + Option.CLIENT
+                + ", and restrict external clients with "
+                + Option.SOURCE_RANGE
+                + " or a firewall");
       }
     }
     if (ofPods.stream().noneMatch(List::isEmpty)) {
@@ -89,7 +93,7 @@ final class NetworkPolicyChecks {
           CLIENTS,
           ofPods.stream().flatMap(List::stream).toList(),
           inputs.spec().clients(),
-          "allow(...)");
+          Option.ALLOW.toString());
     }
   }
 
@@ -109,7 +113,7 @@ final class NetworkPolicyChecks {
                 SCRAPERS + ".listener",
                 name,
                 "A scraper can't have a listener, since it connects only to the metrics ports.",
-                "remove listener(...) from the scraper, or use client(...)"));
+                "remove " + Option.LISTENER + " from the scraper, or use " + Option.CLIENT));
     Optional<MonitoringSpec> measured =
         inputs
             .monitoring()
@@ -121,12 +125,13 @@ final class NetworkPolicyChecks {
             SCRAPERS,
             policies.scrapers(),
             "Scrapers are allowed, but the cluster serves no metrics.",
-            "add monitoring(...), or remove scraper(...)");
+            "add " + Option.MONITORING + ", or remove " + Option.SCRAPER);
       }
       return;
     }
     MonitoringSpec monitoring = measured.get();
-    checkAccounts(SCRAPERS, policies.scrapers(), monitoring.scrapers(), "scrapedBy(...)");
+    checkAccounts(
+        SCRAPERS, policies.scrapers(), monitoring.scrapers(), Option.SCRAPED_BY.toString());
     if (policies.scrapers().isEmpty()
         && monitoring.scrapers().isEmpty()
         && !monitoring.scrapedFromOutside()
@@ -137,8 +142,9 @@ final class NetworkPolicyChecks {
           "none",
           "The NetworkPolicies allow no scraper, so your Prometheus can't collect the"
               + " metrics.",
-          "allow your Prometheus, as in networkPolicies(p -> p.scraper(s ->"
-              + " s.namespace(\"monitoring\")))");
+          "allow your Prometheus, as in "
+              + Option.NETWORK_POLICIES.having(
+                  Option.SCRAPER.having(Option.NAMESPACE.with("monitoring"))));
     }
   }
 
@@ -160,10 +166,11 @@ final class NetworkPolicyChecks {
                 + option
                 + ", since they allow no pod of its namespace.",
             "add a "
-                + (place.equals(CLIENTS) ? "client" : "scraper")
-                + "(...) with namespace(\""
-                + account.namespace()
-                + "\") to networkPolicies(...)");
+                + (place.equals(CLIENTS) ? Option.CLIENT : Option.SCRAPER)
+                + " with "
+                + Option.NAMESPACE.with(account.namespace())
+                + " to "
+                + Option.NETWORK_POLICIES);
       }
     }
   }

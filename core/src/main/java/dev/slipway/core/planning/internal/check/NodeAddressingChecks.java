@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.AntiAffinity;
@@ -49,8 +50,9 @@ final class NodeAddressingChecks {
               "Each broker should advertise the "
                   + needs.ownNodeAddress().get()
                   + " of its Kubernetes node, but Slipway can't see any node.",
-              "grant 'list' on nodes, or leave prefer(...) out: brokers then advertise the"
-                  + " status.hostIP of their pods");
+              "grant 'list' on nodes, or leave "
+                  + Option.PREFER
+                  + " out: brokers then advertise the status.hostIP of their pods");
         }
       }
       if (needs.machineOfOwn()) {
@@ -81,8 +83,9 @@ final class NodeAddressingChecks {
                     + " of namespace "
                     + PrintableText.of(inputs.spec().namespaces().kafka())
                     + " forbids.",
-                "use sharedNodePort(), which needs no host port, or label the namespace"
-                    + " pod-security.kubernetes.io/enforce=privileged"));
+                "use "
+                    + Option.SHARED_NODE_PORT
+                    + ", which needs no host port, or label the namespace pod-security.kubernetes.io/enforce=privileged"));
   }
 
   /**
@@ -98,12 +101,17 @@ final class NodeAddressingChecks {
             ProblemCode.NODE_ADDRESS_UNTOLD,
             place + ".prefer",
             preferred + " with listener " + inputs.needs().names().get(i),
-            "With prefer(...), the advertised addresses are set while the brokers run."
-                + " Listener "
+            "With "
+                + Option.PREFER
+                + ", the advertised addresses are set while the brokers run. Listener "
                 + PrintableText.of(inputs.needs().names().get(i))
                 + " prevents this, since brokers read its address only when they start.",
-            "remove prefer(...), or set it for both listeners; sharedNodePort() doesn't"
-                + " support prefer(...)");
+            "remove "
+                + Option.PREFER
+                + ", or set it for both listeners; "
+                + Option.SHARED_NODE_PORT
+                + " doesn't support "
+                + Option.PREFER);
         return;
       }
     }
@@ -119,7 +127,7 @@ final class NodeAddressingChecks {
           "With NONE, brokers may share a Kubernetes node, but "
               + listener.exposure().kind()
               + " needs a separate node for each broker.",
-          "remove antiAffinity(...)");
+          "remove " + Option.ANTI_AFFINITY);
     }
   }
 
@@ -160,7 +168,7 @@ final class NodeAddressingChecks {
               + " for "
               + Quantities.count(inputs.brokers(), "broker")
               + ". Brokers without a node can't be scheduled.",
-          (fit.size() < ready.size() ? "tolerate the taints with toleration(...), " : "")
+          (fit.size() < ready.size() ? "tolerate the taints with " + Option.TOLERATION + ", " : "")
               + (labels.isEmpty()
                   ? "add nodes, or deploy fewer brokers"
                   : "label another node, or deploy without these labels, so that brokers can"

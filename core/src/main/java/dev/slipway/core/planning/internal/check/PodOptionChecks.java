@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeSpec;
@@ -72,7 +73,7 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
                         "resources.memoryRequest",
                         request,
                         "at most the limit of " + limit,
-                        "lower the request, or raise memory(...)")));
+                        "lower the request, or raise " + Option.MEMORY)));
     resources
         .cpuLimit()
         .ifPresent(limit ->
@@ -84,7 +85,7 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
                         "resources.cpu",
                         request,
                         "at most the limit of " + limit,
-                        "lower the request, or raise cpuLimit(...)")));
+                        "lower the request, or raise " + Option.CPU_LIMIT)));
   }
 
   private void checkVariables() {
@@ -97,7 +98,7 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
             "Slipway sets the variable "
                 + variable.name()
                 + ", so its value can't come from a Secret or ConfigMap.",
-            "remove the variable; to add JVM options, use environment(...)");
+            "remove the variable; to add JVM options, use " + Option.ENVIRONMENT);
       } else if (!names.add(variable.name())) {
         reject(
             "pod.variables",
@@ -153,7 +154,11 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
       reject(
           "pod.withoutIds",
           true,
-          "The option withoutIds can't be combined with groupId(...) or userId(...).",
+          "The option withoutIds can't be combined with "
+              + Option.GROUP_ID
+              + " or "
+              + Option.USER_ID
+              + ".",
           "remove either withoutIds or the ids");
     }
     if (!nodes.pod().claimAnnotations().isEmpty()
@@ -163,7 +168,7 @@ record PodOptionChecks(String place, NodeSpec nodes, ProblemList problems) {
           nodes.pod().claimAnnotations().keySet(),
           "The pods have no PersistentVolumeClaims to annotate, since their storage"
               + " is ephemeral.",
-          "remove the annotations, or use storage(persistent(...))");
+          "remove the annotations, or use " + Option.STORAGE.with(Option.PERSISTENT));
     }
   }
 

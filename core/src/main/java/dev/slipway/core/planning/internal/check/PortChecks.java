@@ -3,6 +3,7 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.model.ExposureNeeds;
@@ -285,8 +286,11 @@ public final class PortChecks {
         "a port on which the brokers listen for clients, here "
             + served.stream().map(String::valueOf).collect(Collectors.joining(", "))
             + ", since a DNS alias can't change the port",
-        "let the brokers listen on this port, with clientPort(...) or with"
-            + " port(...) of the listener");
+        "let the brokers listen on this port, with "
+            + Option.CLIENT_PORT
+            + " or with "
+            + Option.PORT
+            + " of the listener");
   }
 
   /** Checks that there are enough free NodePorts for all listeners together. */

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -21,9 +22,10 @@ final class RackChecks {
                   ProblemCode.SETTING_OWNED,
                   "kafka.settings[" + Racks.SETTING + "]",
                   rack,
-                  "The setting conflicts with rackLabel(...), which gives each broker the"
-                      + " rack of its Kubernetes node.",
-                  "leave out the setting or rackLabel(...)"));
+                  "The setting conflicts with "
+                      + Option.RACK_LABEL
+                      + ", which gives each broker the rack of its Kubernetes node.",
+                  "leave out the setting or " + Option.RACK_LABEL));
     } else if (inputs.facts() instanceof KubernetesFacts && kafka.brokers() > 1) {
       kafka
           .placement()
@@ -37,8 +39,8 @@ final class RackChecks {
                   "The brokers are spread over zones but have no broker.rack, so all replicas"
                       + " of a partition can be in one zone.",
                   spread.topologyKey().equals(Racks.ZONE)
-                      ? "use zonesAsRacks()"
-                      : "use rackLabel(\"" + spread.topologyKey() + "\")"));
+                      ? "use " + Option.ZONES_AS_RACKS
+                      : "use " + Option.RACK_LABEL.with(spread.topologyKey())));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.BrokerPlan;
@@ -120,7 +121,7 @@ public final class ReplicationChecks {
                 "a number, since topic "
                     + PrintableText.of(topic.name())
                     + " takes its replication factor from this setting",
-                "set a number, or set replicas(...) for the topic"));
+                "set a number, or set " + Option.REPLICAS + " for the topic"));
   }
 
   private void checkInSync(

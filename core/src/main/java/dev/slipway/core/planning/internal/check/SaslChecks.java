@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PrintableText;
@@ -54,14 +55,14 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
           sasl.mechanisms().isEmpty()
               ? "No SASL mechanism is set."
               : "A SASL mechanism is listed twice.",
-          "call mechanism(...) once for each mechanism that clients use");
+          "call " + Option.MECHANISM + " once for each mechanism that clients use");
     } else if (sasl.interBrokerUser().isPresent()
         && !sasl.mechanisms().contains(sasl.interBrokerMechanism())) {
       reject(
           "interBrokerMechanism",
           sasl.interBrokerMechanism(),
           "one of " + sasl.mechanisms(),
-          "enable the mechanism with mechanism(...)");
+          "enable the mechanism with " + Option.MECHANISM);
     }
     Set<String> names = new HashSet<>();
     Stream.concat(sasl.interBrokerUser().stream(), sasl.users().stream())
@@ -84,7 +85,14 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
           PLACE + ".passwords",
           Secrets.MASK,
           "Only embedded clusters take passwords from the specification.",
-          "use secured(...) with passwordSecret(...), or source(...) with user(...)");
+          "use "
+              + Option.SECURED
+              + " with "
+              + Option.PASSWORD_SECRET
+              + ", or "
+              + Option.SOURCE
+              + " with "
+              + Option.USER);
       return;
     }
     if (!sasl.source().isEmpty() || !new SaslUsers(sasl).all().isEmpty()) {
@@ -92,15 +100,23 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
           "passwords",
           Secrets.MASK,
           "Passwords in the specification can't be combined with passwords from a Secret.",
-          "leave out source(...), user(...), interBrokerUser(...) and controllerUser(...)");
+          "leave out "
+              + Option.SOURCE
+              + ", "
+              + Option.USER
+              + ", "
+              + Option.INTER_BROKER_USER
+              + " and "
+              + Option.CONTROLLER_USER);
     }
     if (inputs.security().isPresent()) {
       reject(
           "passwords",
           Secrets.MASK,
-          "SASL passwords can't be combined with secured(...), which creates the"
-              + " credentials of all listeners.",
-          "leave out sasl(...) or secured(...)");
+          "SASL passwords can't be combined with "
+              + Option.SECURED
+              + ", which creates the credentials of all listeners.",
+          "leave out " + Option.SASL + " or " + Option.SECURED);
     }
     sasl.passwords()
         .forEach((user, password) -> {
@@ -130,7 +146,10 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
                 "listeners",
                 name,
                 "one of " + known,
-                "correct the name; for the nodes, use interBrokerUser(...) and controllerUser(...)"));
+                "correct the name; for the nodes, use "
+                    + Option.INTER_BROKER_USER
+                    + " and "
+                    + Option.CONTROLLER_USER));
     if (!sasl.listeners().isEmpty() && sasl.users().isEmpty() && sasl.passwords().isEmpty()) {
       reject(
           "users",
@@ -139,16 +158,17 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
               + " with SASL ("
               + PrintableText.of(String.join(", ", sasl.listeners()))
               + ").",
-          "add a user(...)");
+          "add a " + Option.USER);
     }
     if (sasl.listeners().contains(ListenerProtocols.CLIENT)
         && inputs.monitoring().flatMap(MonitoringSpec::consumerLag).isPresent()) {
       reject(
           "listeners",
           ListenerProtocols.CLIENT,
-          "The listener 'client' requires SASL, but the exporter of consumerLag() has"
-              + " no password.",
-          "use secured(...), or leave out consumerLag()");
+          "The listener 'client' requires SASL, but the exporter of "
+              + Option.CONSUMER_LAG
+              + " has no password.",
+          "use " + Option.SECURED + ", or leave out " + Option.CONSUMER_LAG);
     }
   }
 
@@ -177,9 +197,10 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
                   user,
                   "ACLs limit the user "
                       + PrintableText.of(user)
-                      + ", but users of sasl(...) may do everything"
-                      + " during the migration to TLS.",
-                  "specify the user in secured(...) instead"));
+                      + ", but users of "
+                      + Option.SASL
+                      + " may do everything during the migration to TLS.",
+                  "specify the user in " + Option.SECURED + " instead"));
     }
   }
 
@@ -197,7 +218,7 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
               + "' to '"
               + PrintableText.of(next)
               + "'.",
-          "keep the deployed value; to remove the user, first deploy with secured(...)");
+          "keep the deployed value; to remove the user, first deploy with " + Option.SECURED);
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -133,7 +135,7 @@ public final class SecurityChecks {
           existing.connect(),
           "A secured cluster can't use an existing ZooKeeper, since every client of"
               + " that ZooKeeper could change all ACLs.",
-          "use zookeeper(3) or kraft(3)");
+          "use " + Option.ZOOKEEPER.with(3) + " or " + Option.KRAFT.with(3));
     }
     inputs
         .zookeeper()
@@ -176,7 +178,12 @@ public final class SecurityChecks {
             place,
             listener,
             "The listener has more than one source for its certificate.",
-            "use one of certificate(...), issuer(...) and clusterIssuer(...)");
+            "use one of "
+                + Option.CERTIFICATE
+                + ", "
+                + Option.ISSUER
+                + " and "
+                + Option.CLUSTER_ISSUER);
       } else if (listener.plaintext().isPresent()
           && (sources > 0
               || !listener.hosts().isEmpty()
@@ -185,7 +192,7 @@ public final class SecurityChecks {
             place,
             listener,
             "The listener is plaintext, but has options for TLS certificates.",
-            "leave out either plaintext(...) or the options for certificates");
+            "leave out either " + Option.PLAINTEXT + " or the options for certificates");
       }
     }
   }
@@ -200,7 +207,7 @@ public final class SecurityChecks {
                     "security.signingKeys",
                     url,
                     "Signing keys are set, but no listener accepts ServiceAccount tokens.",
-                    "add a user with serviceAccount(...), or remove the option"));
+                    "add a user with " + Option.SERVICE_ACCOUNT + ", or remove the option"));
       }
       return;
     }
@@ -262,9 +269,13 @@ public final class SecurityChecks {
                     + " to "
                     + describe(next)
                     + ", which can lock out running clients.",
-                "set the authentication with listener(\"client\", authentication) in"
-                    + " secured(...); for SASL_PLAINTEXT,"
-                    + " also add plaintext(...) to the listener"));
+                "set the authentication with "
+                    + Option.LISTENER.with("client", Options.ANY)
+                    + " in "
+                    + Option.SECURED
+                    + "; for SASL_PLAINTEXT, also add "
+                    + Option.PLAINTEXT
+                    + " to the listener"));
   }
 
   private static String describe(ListenerSecurity security) {
@@ -307,8 +318,8 @@ public final class SecurityChecks {
                 .map(Allotment::needs)
                 .filter(SecurityChecks::hasUnnamedBootstrap)
                 .isPresent()
-            ? "hostTemplate(...) and bootstrap(...)"
-            : "hostTemplate(...)";
+            ? Option.HOST_TEMPLATE + " and " + Option.BOOTSTRAP
+            : Option.HOST_TEMPLATE.toString();
     specified
         .issuer()
         .or(specified::clusterIssuer)

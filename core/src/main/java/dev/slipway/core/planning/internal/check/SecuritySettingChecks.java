@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.KraftSpec;
@@ -108,8 +109,9 @@ public final class SecuritySettingChecks {
               + (inputs.sasl().isEmpty() ? "without authentication, as " : "as ")
               + PrintableText.of(String.join(" and ", principals))
               + ", which must be in super.users.",
-          "use setting(\"%s\", \"%s\")".formatted(SUPER_USERS, String.join(";", principals))
-              + (canAllowEveryone ? " or setting(\"" + ALLOW_EVERYONE + "\", \"true\")" : ""));
+          "use "
+              + Option.SETTING.with(SUPER_USERS, String.join(";", principals))
+              + (canAllowEveryone ? " or " + Option.SETTING.with(ALLOW_EVERYONE, "true") : ""));
     }
   }
 
@@ -167,7 +169,10 @@ public final class SecuritySettingChecks {
           "zookeeper.ssl.client.enable",
           encrypts,
           "false, since ZooKeeper servers of Slipway do not encrypt their client port",
-          "remove the setting, use secured(...) or a mesh, or use existing(...)"
+          "remove the setting, use "
+              + Option.SECURED
+              + " or a mesh, or use "
+              + Option.EXISTING
               + " servers that encrypt");
     }
   }
@@ -222,7 +227,7 @@ public final class SecuritySettingChecks {
           "reconfigEnabled",
           "true",
           "false, since the other servers would adopt the leader's address 0.0.0.0",
-          "remove the setting; to add or remove servers, deploy with another servers(...)");
+          "remove the setting; to add or remove servers, deploy with another " + Option.SERVERS);
     }
     if (value(settings, "datadir.autocreate").equalsIgnoreCase("false")) {
       rejectServerSetting(
@@ -243,7 +248,7 @@ public final class SecuritySettingChecks {
           LOCAL_SESSIONS,
           "true",
           "false, or " + SESSION_UPGRADE + "=true, since brokers register with ephemeral znodes",
-          "use setting(\"" + SESSION_UPGRADE + "\", \"true\"), or remove the setting");
+          "use " + Option.SETTING.with(SESSION_UPGRADE, "true") + ", or remove the setting");
     }
   }
 

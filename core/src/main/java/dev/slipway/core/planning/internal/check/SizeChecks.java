@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.NodeSpec;
@@ -71,8 +72,8 @@ public final class SizeChecks {
           resources.heap().get(),
           "at least 64Mi less than the memory of " + memory + ", or the kernel kills the process",
           memory.bytes() < 2 * BESIDES_HEAP
-              ? "use memory(\"" + DataSize.mebibytes((heap >> 19) + 128) + "\")"
-              : "use heap(\"" + DataSize.mebibytes(memory.bytes() >> 21) + "\")");
+              ? "use " + Option.MEMORY.with(DataSize.mebibytes((heap >> 19) + 128).toString())
+              : "use " + Option.HEAP.with(DataSize.mebibytes(memory.bytes() >> 21).toString()));
     }
   }
 }

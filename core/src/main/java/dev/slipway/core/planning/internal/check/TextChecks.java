@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.HostSource;
@@ -300,7 +301,7 @@ final class TextChecks {
               ProblemCode.VERSION_UNREADABLE,
               version -> Version.of(version).isPresent(),
               "numbers and dots, such as 3.9.2",
-              "use the number of a release; set a custom build with image(...)");
+              "use the number of a release; set a custom build with " + Option.IMAGE);
       case RELEASE ->
           new Rule(
               ProblemCode.VERSION_UNREADABLE,

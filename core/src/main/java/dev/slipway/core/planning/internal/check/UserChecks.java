@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
@@ -86,7 +87,7 @@ final class UserChecks {
             user.serviceAccount().isPresent()
                 ? "A user with a ServiceAccount must authenticate with SERVICE_ACCOUNT_TOKEN."
                 : "The user has no ServiceAccount, which SERVICE_ACCOUNT_TOKEN requires.",
-            "use either serviceAccount(...) or another authentication(...)");
+            "use either " + Option.SERVICE_ACCOUNT + " or another " + Option.AUTHENTICATION);
       } else if (listeners.stream().noneMatch(user::canUse)
           && !SecurityStage.of(inputs).hasTemporaryListeners()) {
         problems.error(
@@ -102,11 +103,19 @@ final class UserChecks {
                     .orElse("")
                 + ".",
             user.authentications().contains(Authentication.EXTERNAL_TLS)
-                ? "add clientCa(...) to a listener; for the name in a token, add authentication(OAUTH) to the user"
+                ? "add "
+                    + Option.CLIENT_CA
+                    + " to a listener; for the name in a token, add "
+                    + Option.AUTHENTICATION.with(Authentication.OAUTH)
+                    + " to the user"
                 : user.authentications().contains(Authentication.OAUTH)
-                    ? "add oauth(...) to a listener"
-                    : "add listener(name, authentication) to secured(...), or change the user's"
-                        + " authentication(...)");
+                    ? "add " + Option.OAUTH + " to a listener"
+                    : "add "
+                        + Option.LISTENER
+                        + " to "
+                        + Option.SECURED
+                        + ", or change the user's "
+                        + Option.AUTHENTICATION);
       }
       user.acls().forEach(acl -> checkResource(place, acl, inputs.controllers() == 0, problems));
     }
@@ -128,8 +137,8 @@ final class UserChecks {
           user,
           acl.name(),
           "a name that ZooKeeper can store in an ACL: no slash, control character or emoji, and not only dots",
-          "use a prefix that ends before that character, followed by *, or a cluster"
-              + " with kraft(...)");
+          "use a prefix that ends before that character, followed by *, or a cluster with "
+              + Option.KRAFT);
     }
   }
 
@@ -157,7 +166,7 @@ final class UserChecks {
           place + ".passwordKey",
           user.passwordKey().get(),
           "The key of the password is set, but its Secret is not.",
-          "add passwordSecret(...), or remove passwordKey(...)");
+          "add " + Option.PASSWORD_SECRET + ", or remove " + Option.PASSWORD_KEY);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.version.KafkaDefect;
 import dev.slipway.core.internal.version.KafkaRelease;
 import dev.slipway.core.internal.version.Version;
@@ -110,7 +111,7 @@ public final class VersionChecks {
           "Kafka "
               + PrintableText.of(text)
               + " can't run with ZooKeeper, since Kafka 4.0 removed ZooKeeper (KIP-833).",
-          "use version(\"" + KafkaSpec.DEFAULT_VERSION + "\"), or kraft(...)");
+          "use " + Option.VERSION.with(KafkaSpec.DEFAULT_VERSION) + ", or " + Option.KRAFT);
     } else if (isUnproven(version.get(), oldest)) {
       warnOfUntested("kafka.version", text, "3.8 or 3.9", KafkaSpec.DEFAULT_VERSION, problems);
     }
@@ -126,7 +127,10 @@ public final class VersionChecks {
                 text,
                 "3.3 or later, since earlier versions of KRaft are not ready for production"
                     + " (KIP-833)",
-                "use version(\"" + KafkaSpec.DEFAULT_VERSION + "\"), or zookeeper(...)");
+                "use "
+                    + Option.VERSION.with(KafkaSpec.DEFAULT_VERSION)
+                    + ", or "
+                    + Option.ZOOKEEPER);
           } else if (version.compareTo(oldest) < 0) {
             warnOfUntested(
                 "kafka.version", text, "3.8 or later", KafkaSpec.DEFAULT_VERSION, problems);
@@ -169,7 +173,7 @@ public final class VersionChecks {
         place,
         text,
         expectation + ", with which Slipway is tested",
-        "use version(\"" + example + "\")");
+        "use " + Option.VERSION.with(example));
   }
 
   private static void reportNotBundled(BundledVersion version, ProblemList problems) {

@@ -1,6 +1,8 @@
 package dev.slipway.core.planning.internal.quorum;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NodeSpec;
@@ -46,7 +48,12 @@ public final class QuorumChecks {
   public static void checkControllers(String place, NodeSpec nodes, ProblemList problems) {
     if (nodes.count() > KraftSpec.MOST_CONTROLLERS) {
       String max = KraftSpec.MOST_CONTROLLERS + " controllers, far more than any cluster needs";
-      reportTooMany(place, nodes.count(), max, "use kraft(3) or kraft(5)", problems);
+      reportTooMany(
+          place,
+          nodes.count(),
+          max,
+          "use " + Option.KRAFT.with(3) + " or " + Option.KRAFT.with(5),
+          problems);
     } else {
       checkMembers(place, "controllers", nodes, problems);
     }
@@ -97,7 +104,9 @@ public final class QuorumChecks {
               + " "
               + members
               + " may run on one Kubernetes node, whose loss stops the quorum.",
-          "remove antiAffinity(...), so that the "
+          "remove "
+              + Option.ANTI_AFFINITY
+              + ", so that the "
               + members
               + " share a Kubernetes node only if there are too few nodes");
     }
@@ -116,7 +125,9 @@ public final class QuorumChecks {
           id,
           (takesText ? "1 to 255 printable ASCII characters" : "16 bytes in URL-safe Base64")
               + ", the same in every plan of this cluster",
-          "set KubernetesFacts.clusterId(...) to the id of the existing cluster, or"
+          "set "
+              + Operation.CLUSTER_ID
+              + " to the id of the existing cluster, or"
               + " for a new cluster to the output of kafka-storage.sh random-uuid");
     }
   }
@@ -128,7 +139,7 @@ public final class QuorumChecks {
           "zookeeper.connect",
           connect,
           "host:port of each server, without a chroot",
-          "set the chroot as the second argument of existing(...)");
+          "set the chroot as the second argument of " + Option.EXISTING);
       return;
     }
     ConnectString.parse(

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.internal.advice.Option;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,19 +10,12 @@ import java.util.TreeMap;
 public final class ReservedSettings {
   private static final String PROTOCOLS =
       "remove the setting; Slipway sets the protocol of all listeners";
-  private static final String LISTENERS = "use expose(...), clientPort(...) or internalPort(...)";
-  private static final String IDS = "remove the setting; to choose the ids, use firstId(...)";
-  private static final String FOLDERS =
-      "remove the setting, and configure the volume with storage(...)";
-
-  private static final Map<String, String> BROKER = broker();
-  private static final Map<String, String> SERVER = server();
 
   private ReservedSettings() {}
 
   /** Returns the alternative to a reserved broker setting; empty if the setting isn't reserved. */
   public static Optional<String> insteadForBroker(String key) {
-    return Optional.ofNullable(BROKER.get(key));
+    return Optional.ofNullable(broker().get(key));
   }
 
   /**
@@ -30,9 +24,9 @@ public final class ReservedSettings {
   public static Optional<String> insteadForServer(String key) {
     if (key.startsWith("server.") || key.startsWith("weight.") || key.startsWith("group.")) {
       return Optional.of(
-          "remove the setting; every server is a voter of equal weight; use servers(...)");
+          "remove the setting; every server is a voter of equal weight; use " + Option.SERVERS);
     }
-    return Optional.ofNullable(SERVER.get(key));
+    return Optional.ofNullable(server().get(key));
   }
 
   /** Returns whether a setting belongs to KRaft mode, so that it has no effect with ZooKeeper. */
@@ -83,13 +77,13 @@ public final class ReservedSettings {
   public static Optional<String> insteadForKraft(String key) {
     return switch (key) {
       case "process.roles", "controller.listener.names" ->
-          Optional.of("remove the setting; Slipway derives it from kraft(...)");
-      case "node.id" -> Optional.of(IDS);
+          Optional.of("remove the setting; Slipway derives it from " + Option.KRAFT);
+      case "node.id" -> Optional.of(ids());
       case "controller.quorum.voters", "controller.quorum.bootstrap.servers" ->
-          Optional.of("remove the setting; Slipway derives the voters from kraft(...)");
+          Optional.of("remove the setting; Slipway derives the voters from " + Option.KRAFT);
       case "inter.broker.protocol.version" ->
           Optional.of("remove the setting; with KRaft, the feature metadata.version replaces it");
-      case "metadata.log.dir" -> Optional.of(FOLDERS);
+      case "metadata.log.dir" -> Optional.of(folders());
       case "metadata.max.idle.interval.ms" ->
           Optional.of(
               "remove the setting; health checks need the records that idle controllers write");
@@ -107,28 +101,40 @@ public final class ReservedSettings {
           "control.plane.listener.name",
           "early.start.listeners"
         }) {
-      owned.put(key, LISTENERS);
+      owned.put(
+          key, "use " + Option.EXPOSE + ", " + Option.CLIENT_PORT + " or " + Option.INTERNAL_PORT);
     }
     owned.put("listener.security.protocol.map", PROTOCOLS);
     owned.put("security.inter.broker.protocol", PROTOCOLS);
-    owned.put("broker.id", IDS);
-    owned.put("broker.id.generation.enable", IDS);
-    owned.put("log.dir", FOLDERS);
-    owned.put("log.dirs", FOLDERS);
-    owned.put("zookeeper.connect", "use zookeeper(existing(...)) or chroot(...)");
+    owned.put("broker.id", ids());
+    owned.put("broker.id.generation.enable", ids());
+    owned.put("log.dir", folders());
+    owned.put("log.dirs", folders());
+    owned.put(
+        "zookeeper.connect",
+        "use " + Option.ZOOKEEPER.with(Option.EXISTING) + " or " + Option.CHROOT);
     return Map.copyOf(owned);
   }
 
   private static Map<String, String> server() {
     Map<String, String> owned = new TreeMap<>();
-    owned.put("dataDir", FOLDERS);
-    owned.put("dataLogDir", FOLDERS);
+    owned.put("dataDir", folders());
+    owned.put("dataLogDir", folders());
     for (String key : new String[] {"clientPort", "clientPortAddress", "dynamicConfigFile"}) {
-      owned.put(key, "remove the setting; Slipway derives addresses and members from servers(...)");
+      owned.put(
+          key, "remove the setting; Slipway derives addresses and members from " + Option.SERVERS);
     }
     owned.put(
         "standaloneEnabled", "remove the setting; Slipway runs even a single server as a quorum");
     owned.put("quorumListenOnAllIPs", "remove the setting; Slipway derives it from the mesh");
     return Map.copyOf(owned);
+  }
+
+  private static String ids() {
+    return "remove the setting; to choose the ids, use " + Option.FIRST_ID;
+  }
+
+  private static String folders() {
+    return "remove the setting, and configure the volume with " + Option.STORAGE;
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.model.SaslMechanism;
@@ -133,6 +134,6 @@ public final class SaslSettings {
 
   /** Returns what to use in place of a setting that follows from the specified SASL. */
   public static Optional<String> instead(String key) {
-    return MANAGED.matcher(key).matches() ? Optional.of("use sasl(...)") : Optional.empty();
+    return MANAGED.matcher(key).matches() ? Optional.of("use " + Option.SASL) : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.setting;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.text.ClassNames;
@@ -256,18 +257,22 @@ public final class SecuritySettings {
    */
   public static Optional<String> instead(String key) {
     if (OF_AUTHENTICATION.matcher(key).matches()) {
-      return Optional.of("use listener(name, authentication) in secured(...)");
+      return Optional.of("use " + Option.LISTENER + " in " + Option.SECURED);
     }
     if (OF_CERTIFICATES.matcher(key).matches()) {
       return Optional.of(
-          "remove the setting, or use certificate(...) or issuer(...) of a listener"
-              + " in secured(...)");
+          "remove the setting, or use "
+              + Option.CERTIFICATE
+              + " or "
+              + Option.ISSUER
+              + " of a listener in "
+              + Option.SECURED);
     }
     if (OF_PERMISSIONS.matcher(key).matches()) {
-      return Optional.of("use user(...) in secured(...)");
+      return Optional.of("use " + Option.USER + " in " + Option.SECURED);
     }
     return OF_ZOOKEEPER.matcher(key).matches()
-        ? Optional.of(ZooKeeperTlsSettings.INSTEAD)
+        ? Optional.of(ZooKeeperTlsSettings.insteadOfSettings())
         : Optional.empty();
   }
 }

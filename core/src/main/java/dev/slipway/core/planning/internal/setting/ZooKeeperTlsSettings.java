@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
@@ -15,8 +16,6 @@ import java.util.regex.Pattern;
  * responds to status commands in plaintext, which readiness probes send.
  */
 public final class ZooKeeperTlsSettings {
-  static final String INSTEAD =
-      "remove the setting; secured(...) configures mutual TLS for ZooKeeper";
 
   private static final String TLS = "ZooKeeper uses mutual TLS";
   private static final Pattern MANAGED =
@@ -81,6 +80,10 @@ public final class ZooKeeperTlsSettings {
    * it isn't reserved.
    */
   public static Optional<String> instead(String key) {
-    return MANAGED.matcher(key).matches() ? Optional.of(INSTEAD) : Optional.empty();
+    return MANAGED.matcher(key).matches() ? Optional.of(insteadOfSettings()) : Optional.empty();
+  }
+
+  static String insteadOfSettings() {
+    return "remove the setting; " + Option.SECURED + " configures mutual TLS for ZooKeeper";
   }
 }

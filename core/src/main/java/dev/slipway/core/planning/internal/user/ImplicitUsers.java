@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.user;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.UserSpec;
@@ -73,12 +74,16 @@ public final class ImplicitUsers {
         ProblemCode.IMPLICIT_PERMISSIONS,
         "clients[" + account + "]",
         "all topics and groups",
-        "This ServiceAccount has no user in secured(...), so it "
+        "This ServiceAccount has no user in "
+            + Option.SECURED
+            + ", so it "
             + verb
             + " access to all topics and groups.",
         "add the user "
             + PrintableText.of(account.name() + "." + account.namespace())
-            + " with serviceAccount(...) and the permissions that it needs, if any, or remove the"
-            + " ServiceAccount from allow(...)");
+            + " with "
+            + Option.SERVICE_ACCOUNT
+            + " and the permissions that it needs, if any, or remove the ServiceAccount from "
+            + Option.ALLOW);
   }
 }

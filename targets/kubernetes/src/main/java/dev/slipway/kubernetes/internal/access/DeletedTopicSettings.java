@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -81,12 +83,14 @@ public record DeletedTopicSettings(KubernetesAccess access) {
       }
     } catch (IOException | KubernetesClientException e) {
       ifUnreadable.accept(
-          "Slipway could not check whether topics of cluster %s have stale configs from deleted topics of the same name. Run verify() to check. Cause: %s"
-              .formatted(access.plan().name(), e.getMessage()));
+          "Slipway could not check whether topics of cluster %s have stale configs from deleted topics of the same name. Run %s to check. Cause: %s"
+              .formatted(access.plan().name(), Operation.VERIFY, ApiServerError.message(e)));
     } catch (IllegalStateException e) {
       LOG.warn(
           "Topics of cluster {} may have stale configs from deleted topics of the same name, because Slipway could not reset the configs."
-              + " Run verify() to check."
+              + " Run "
+              + Operation.VERIFY
+              + " to check."
               + " Cause: {}",
           access.plan().name(),
           e.getMessage());

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -42,7 +43,7 @@ final class DiskUsage {
     } catch (TimeoutException e) {
       throw new IOException("du hasn't ended within the time limit", e);
     } catch (ExecutionException | KubernetesClientException e) {
-      throw new IOException(e.getMessage(), e);
+      throw new IOException(ApiServerError.message(e), e);
     }
     Matcher size = KIBIBYTES.matcher(output.toString(StandardCharsets.UTF_8));
     if (!size.matches()) {

@@ -8,6 +8,7 @@ import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.EntrancePlan.Gate;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodeReader;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -47,7 +48,8 @@ final class ExposedPortAddresses {
         addresses.add(of(exposedPort.gates().get(ordinal), ordinal));
       }
     } catch (KubernetesClientException e) {
-      throw new IOException("the Services of the exposed port can't be read: " + e.getMessage(), e);
+      throw new IOException(
+          "the Services of the exposed port can't be read: " + ApiServerError.message(e), e);
     }
     return addresses;
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -173,7 +174,9 @@ public final class ForwardedPorts implements AutoCloseable {
         place,
         Integer.toString(port),
         "Port " + port + " is already in use on this computer.",
-        "choose another port, remove from(...) to get a free port, or close what uses the port, such as an open deployment of this cluster");
+        "choose another port, remove "
+            + Option.FROM
+            + " to get a free port, or close what uses the port, such as an open deployment of this cluster");
   }
 
   @Override

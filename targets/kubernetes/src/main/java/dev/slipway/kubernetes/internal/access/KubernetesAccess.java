@@ -34,6 +34,7 @@ import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -238,7 +239,7 @@ public final class KubernetesAccess
               + " can't be looked up."
               + " The account needs the permissions to get services and list pods in that namespace."
               + " Cause: "
-              + e.getMessage(),
+              + ApiServerError.message(e),
           e);
     }
   }
@@ -294,7 +295,7 @@ public final class KubernetesAccess
                   new PodPort(pod.getMetadata().getName(), workload.port().number()), namespace));
     } catch (KubernetesClientException e) {
       throw new IOException(
-          "the pod of " + workload.name() + " can't be looked up: " + e.getMessage(), e);
+          "the pod of " + workload.name() + " can't be looked up: " + ApiServerError.message(e), e);
     }
   }
 

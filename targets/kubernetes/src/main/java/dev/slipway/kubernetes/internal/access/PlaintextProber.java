@@ -8,6 +8,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -108,10 +109,10 @@ public final class PlaintextProber {
           "the check from a "
               + podName()
               + " failed: "
-              + e.getMessage()
+              + ApiServerError.message(e)
               + ". The check needs the permissions create, get, list, watch and delete of pods and get of pods/log in namespace "
               + namespace
-              + ". If you can't grant them, ignore this entry of failures()";
+              + ". If you can't grant them, ignore this failure of the report";
       return ports.stream().map(probed -> probed.met(Met.UNKNOWN, reason)).toList();
     }
   }

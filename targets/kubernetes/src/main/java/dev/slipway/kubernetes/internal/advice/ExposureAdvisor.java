@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.advice;
 
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
@@ -113,7 +114,7 @@ final class ExposureAdvisor {
           : notHere(
               "brokers would advertise addresses of Kubernetes nodes, which this account may not"
                   + " list",
-              "set host(...), or grant 'list' of nodes");
+              "set " + Option.HOST + ", or grant 'list' of nodes");
     }
 
     /**
@@ -127,14 +128,15 @@ final class ExposureAdvisor {
       if (!site.answering().contains(other.address().get())) {
         return uncertain(
             seen + ", which is not reachable from here",
-            "run this check where the clients are, or use portForward()");
+            "run this check where the clients are, or use " + Option.PORT_FORWARD);
       }
       return way(
           Outcome.WORKS,
           seen + ", which is reachable from here",
           other
               .loadBalancerClass()
-              .map(name -> "set loadBalancerClass(\"" + name + "\"), as this Service does")
+              .map(
+                  name -> "set " + Option.LOAD_BALANCER_CLASS.with(name) + ", as this Service does")
               .orElse(""));
     }
 
@@ -232,14 +234,20 @@ final class ExposureAdvisor {
         case KIND ->
             notHere(
                 inside,
-                "use portForward(), or map ports by kind's extraPortMappings and use"
-                    + " nodePortPerBroker().from(...).host(\"localhost\")");
+                "use "
+                    + Option.PORT_FORWARD
+                    + ", or map ports by kind's extraPortMappings and use "
+                    + Option.NODE_PORT_PER_BROKER
+                        .and(Option.FROM)
+                        .and(Option.HOST.with("localhost")));
         case MINIKUBE, DOCKER_DESKTOP ->
-            notHere(inside, "use portForward() or loadBalancerPerBroker()");
+            notHere(
+                inside, "use " + Option.PORT_FORWARD + " or " + Option.LOAD_BALANCER_PER_BROKER);
         default ->
             uncertain(
                 seen,
-                "open the firewall, run this check where the clients are, or use portForward()");
+                "open the firewall, run this check where the clients are, or use "
+                    + Option.PORT_FORWARD);
       };
     }
 
@@ -263,7 +271,7 @@ final class ExposureAdvisor {
           ? works(seen)
           : notHere(
               seen + ", but each broker needs its own node",
-              "add Kubernetes nodes, deploy fewer brokers, or use nodePortPerBroker()");
+              "add Kubernetes nodes, deploy fewer brokers, or use " + Option.NODE_PORT_PER_BROKER);
     }
 
     /** Checks whether pods may use ports of their Kubernetes nodes. */
@@ -272,7 +280,7 @@ final class ExposureAdvisor {
       if (!site.podSecurity().visible()) {
         return uncertain(
             "this account may not check whether " + namespace + " allows host ports",
-            "use sharedNodePort(), which needs no host port");
+            "use " + Option.SHARED_NODE_PORT + ", which needs no host port");
       }
       return site.podSecurity()
           .value()
@@ -280,7 +288,7 @@ final class ExposureAdvisor {
           .map(level ->
               notHere(
                   namespace + " enforces " + level + ", which forbids host ports",
-                  "use sharedNodePort(), which needs no host port"))
+                  "use " + Option.SHARED_NODE_PORT + ", which needs no host port"))
           .orElseGet(() -> works(namespace + " allows host ports"));
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
@@ -276,8 +277,11 @@ public final class Applier {
     return ApiServerError.isOfMissingNamespace(refusal)
         ? "namespace "
             + object.getMetadata().getNamespace()
-            + " does not exist, but inExistingNamespace(...) requires it."
-            + "\n    fix: create the namespace, or use inNamespace(...), which creates it"
+            + " does not exist, but "
+            + Option.IN_EXISTING_NAMESPACE
+            + " requires it.\n    fix: create the namespace, or use "
+            + Option.IN_NAMESPACE
+            + ", which creates it"
         : ApiServerError.text("apply", object, refusal);
   }
 
@@ -398,7 +402,7 @@ public final class Applier {
                   + " (expected: within "
                   + range.get()
                   + ", the range of this API server)"
-                  + ApiServerError.OTHER_PORT,
+                  + ApiServerError.otherPort(),
               (one, other) -> one + "; " + other);
         }
       }

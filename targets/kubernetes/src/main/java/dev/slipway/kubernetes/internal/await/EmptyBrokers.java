@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -105,7 +106,9 @@ public record EmptyBrokers(
                     + ", so that the other replicas keep their records; these partitions have no leader: "
                     + named,
                 sameVolumes
-                    + "If records that only these brokers had may be lost, call recoverPartitions() of the attached deployment instead, which elects the remaining replicas with the latest records. Then deploy again"));
+                    + "If records that only these brokers had may be lost, run "
+                    + Operation.RECOVER
+                    + " instead, which elects the remaining replicas with the latest records. Then deploy again"));
   }
 
   private List<Integer> ids() {

@@ -81,7 +81,7 @@ final class LostVolumes {
       return new Loss(
           gone,
           "after a restart, these controllers would be a majority without metadata, and the other controllers would discard their metadata too",
-          "don't deploy this cluster again. Stop all controllers, which with kraft() are the brokers too: kubectl scale -n %s statefulset/%s --replicas=0; then %s"
+          "don't deploy this cluster again. Stop all controllers, which are the brokers too if the nodes are combined: kubectl scale -n %s statefulset/%s --replicas=0; then %s"
               .formatted(workload.identity().namespace(), workload.name(), FROM_BACKUP));
     }
     if (workload.role() == NodeRole.ZOOKEEPER && left == 0) {

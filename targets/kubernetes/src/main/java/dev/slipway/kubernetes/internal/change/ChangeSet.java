@@ -101,6 +101,11 @@ public record ChangeSet(
         steps, OptionChanges.NONE, List.of(), Set.of(), risks, List.of(), "", List.of());
   }
 
+  public ChangeSet withApproval(String digest) {
+    return new ChangeSet(
+        steps, options, inKafka, restarts, risks, notCompared, digest, warnings, consent);
+  }
+
   /** Returns a copy with other warnings. */
   public ChangeSet withWarnings(List<Problem> others) {
     return new ChangeSet(

@@ -12,31 +12,49 @@ import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the addresses at which applications first connect to each listener. */
-final class BootstrapServers {
+public final class BootstrapServers {
   /** The number of brokers in an address. Further brokers then change no Secret of a user. */
   private static final int MAX_BROKERS = 3;
 
-  private final KubernetesClient client;
+  private final Supplier<Collection<Pod>> reader;
   private final ClusterPlan plan;
   private final Map<String, Optional<String>> byListener = new HashMap<>();
-  private @Nullable List<Pod> pods;
+  private @Nullable Collection<Pod> pods;
 
   BootstrapServers(KubernetesClient client, ClusterPlan plan) {
-    this.client = client;
+    this(
+        plan,
+        () ->
+            PagedList.of(
+                client
+                    .pods()
+                    .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
+                    .withLabels(Ownership.selector(plan.name()))));
+  }
+
+  /**
+   * Creates the addresses of a plan.
+   *
+   * @param reader reads the pods of the brokers, if an address depends on them
+   */
+  public BootstrapServers(ClusterPlan plan, Supplier<Collection<Pod>> reader) {
+    this.reader = reader;
     this.plan = plan;
   }
 
   /** Returns the value of {@code bootstrap.servers}; empty while an address is unknown. */
-  Optional<String> of(ListenerPlan listener) {
+  public Optional<String> of(ListenerPlan listener) {
     return byListener.computeIfAbsent(listener.name(), name -> find(listener));
   }
 
@@ -90,12 +108,7 @@ final class BootstrapServers {
       return advertised.whenKnown();
     }
     if (pods == null) {
-      pods =
-          PagedList.of(
-              client
-                  .pods()
-                  .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
-                  .withLabels(Ownership.selector(plan.name())));
+      pods = reader.get();
     }
     return pods.stream()
         .filter(pod -> pod.getMetadata().getName().equals(broker.name()))

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -39,7 +41,9 @@ final class CaReplacementCheck {
                 + " is missing or outdated."
                 + " It must have the CA of the running nodes; nothing was changed"
                 + "\n  fix: restore the Secret."
-                + " Otherwise all clients need new credentials, and all records are lost unless all brokers and all controllers or ZooKeeper servers have persistent volumes. If you accept that, call delete() and deploy again");
+                + " Otherwise all clients need new credentials, and all records are lost unless all brokers and all controllers or ZooKeeper servers have persistent volumes. If you accept that, run "
+                + Operation.DELETE
+                + " and deploy again");
       }
       if (!running.contains(wanted.get(0)) || !wanted.contains(running.get(0))) {
         throw new ApplyException(
@@ -47,7 +51,15 @@ final class CaReplacementCheck {
             cluster
                 + "a step of the CA replacement was skipped. The specification has the CA generations %s, but %s has %s (the signing CA is first), so the nodes would not trust each other; nothing was changed"
                     .formatted(wanted, Ownership.named(pod), running)
-                + "\n  fix: deploy three times: first with trustedCaGeneration(new), then with caGeneration(new) and trustedCaGeneration(old), then with caGeneration(new) alone");
+                + "\n  fix: deploy three times: first with the new generation in "
+                + Option.TRUSTED_CA_GENERATION
+                + ", then with the new one in "
+                + Option.CA_GENERATION
+                + " and the old one in "
+                + Option.TRUSTED_CA_GENERATION
+                + ", then with "
+                + Option.CA_GENERATION
+                + " alone");
       }
     }
   }

@@ -155,7 +155,7 @@ public final class CredentialSources {
         .forEach((user, reason) -> {
           skipped.add(
               SkippedEntities.user(
-                  user, reason + " The user keeps its password.", GivenPasswords.FIX));
+                  user, reason + " The user keeps its password.", GivenPasswords.fix()));
           files.compute(
               user + Credentials.PASSWORD, (file, issued) -> stored.find(file).orElse(null));
         });

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.SecurityPlan;
@@ -10,6 +11,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
@@ -34,7 +36,7 @@ public record CredentialVerification(KubernetesWriter writer, SecurityPlan plan)
     } catch (KubernetesClientException | ApplyException e) {
       notes.add(
           "some stored certificates or signing keys could not be checked: "
-              + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+              + ApiServerError.message(e).lines().findFirst().orElse(""));
     }
     return CertificateExpiry.addTo(
         new VerificationReport(report.cluster(), results, notes, report.duration()),
@@ -58,7 +60,10 @@ public record CredentialVerification(KubernetesWriter writer, SecurityPlan plan)
             time.elapsed(),
             ids(ofBrokers),
             ids(current) + ", which the API server has",
-            "the API server has replaced a key that signs ServiceAccount tokens; deploy again, or use signingKeys(url) in secured(...)");
+            "the API server has replaced a key that signs ServiceAccount tokens; deploy again, or use "
+                + Option.SIGNING_KEYS
+                + " in "
+                + Option.SECURED);
   }
 
   private Set<JsonNode> keys(String keySet) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
@@ -21,8 +22,6 @@ import java.util.stream.Collectors;
 /** Reads the passwords that users have in Secrets of their own choice. */
 record GivenPasswords(
     KubernetesClient client, SecurityPlan plan, String namespace, List<UserSpec> users) {
-  static final String FIX =
-      "create or correct the Secret, or name another key with passwordKey(...)";
 
   /** The number of Secrets up to which single requests cost less than a list of the namespace. */
   private static final int MAX_REQUESTS = 3;
@@ -67,7 +66,7 @@ record GivenPasswords(
         throw new ApplyException(
             FailureCode.CREDENTIALS_UNAVAILABLE,
             "Cluster '%s', user %s: %s\n  fix: %s"
-                .formatted(plan.cluster().name(), user.name(), reason, FIX));
+                .formatted(plan.cluster().name(), user.name(), reason, fix()));
       }
       result.missing().put(user.name(), reason);
     }
@@ -107,5 +106,9 @@ record GivenPasswords(
 
   private Map<String, String> texts(String secret) {
     return CredentialStore.texts(client.secrets().inNamespace(namespace).withName(secret).get());
+  }
+
+  static String fix() {
+    return "create or correct the Secret, or name another key with " + Option.PASSWORD_KEY;
   }
 }

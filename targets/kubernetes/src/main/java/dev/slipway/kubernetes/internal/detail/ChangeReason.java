@@ -1,7 +1,9 @@
 package dev.slipway.kubernetes.internal.detail;
 
+import dev.slipway.core.advice.Operation;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The codes of the reasons and consequences of changes, with their texts. */
 public enum ChangeReason {
@@ -78,9 +80,9 @@ public enum ChangeReason {
   ADDRESS_MISSING(
       "a load balancer's address is missing; its broker advertises the previous address until a new address is assigned"),
   MORE_THAN_ADDRESSES(
-      "the cluster differs from its specification in more than its addresses; call deploy(...) to apply all changes"),
+      "the cluster differs from its specification in more than its addresses; deploy the specification to apply all changes"),
   ADDRESSES_NEED_RESTART(
-      "an address has changed, and brokers with KRaft or secured() read their addresses only when they start; deploy the same specification, which restarts the brokers"),
+      "an address has changed, and brokers with KRaft or TLS read their addresses only when they start; deploy the same specification, which restarts the brokers"),
   BOOTSTRAP_ADDRESS_CHANGED(
       "a bootstrap load balancer has lost or changed its address; deploy the same specification, which gives its address to clients and certificates"),
 
@@ -102,7 +104,7 @@ public enum ChangeReason {
   OTHER_SERVERS("it will have %s servers, which are added or removed one at a time"),
   NEW_PROTOCOL("to use the protocol of Kafka %s, once every broker runs that version"),
   OTHER_FEATURES("%s → %s"),
-  CAN_BE_HELD("holdBeforeFinalizing() skips this step, so that you can downgrade", true),
+  CAN_BE_HELD(Operation.HOLD_BEFORE_FINALIZING, "%s skips this step, so that you can downgrade"),
   LAST_SECURITY_STAGE("once more, one node at a time, until they use %s"),
   SECURITY_STAGES("%s more times, one node at a time, until they use %s"),
   OTHER_CLIENT_SETTINGS("clients of a listener whose protocol changes need other settings", true),
@@ -127,6 +129,9 @@ public enum ChangeReason {
   NOT_EMPTY("it contains %s"),
   GRACE_PERIOD("each node has %s s to close its logs", true),
 
+  // Recovery
+  ELECTED("broker %s becomes its leader; any records from offset %s on are lost"),
+
   // Takeovers
   ORPHANED("its pods keep running; they and their claims get the label of the cluster"),
   LABELED("it gets the label of the cluster"),
@@ -148,6 +153,7 @@ public enum ChangeReason {
 
   private final String format;
   private final boolean isConsequence;
+  private final @Nullable Operation advice;
 
   ChangeReason(String format) {
     this(format, false);
@@ -156,6 +162,14 @@ public enum ChangeReason {
   ChangeReason(String format, boolean isConsequence) {
     this.format = format;
     this.isConsequence = isConsequence;
+    this.advice = null;
+  }
+
+  /** Creates a note that names an operation. Its spelling is no argument, so no approval has it. */
+  ChangeReason(Operation advice, String format) {
+    this.format = format;
+    this.isConsequence = true;
+    this.advice = advice;
   }
 
   /** Returns the statement of this reason, with the names and numbers that its text has. */
@@ -168,6 +182,6 @@ public enum ChangeReason {
   }
 
   String text(List<String> arguments) {
-    return format.formatted(arguments.toArray());
+    return advice == null ? format.formatted(arguments.toArray()) : format.formatted(advice);
   }
 }

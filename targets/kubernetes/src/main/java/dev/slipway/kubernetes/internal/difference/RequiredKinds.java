@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ExposureSpec;
@@ -84,7 +85,9 @@ final class RequiredKinds {
         FailureCode.NOT_FOUND,
         "Cluster '" + rendered.plan().name() + "': an exposure needs kinds that are not installed",
         findings,
-        "install the custom resource definitions of these kinds and their controller, or choose an exposure that checkExposures() reports as working");
+        "install the custom resource definitions of these kinds and their controller, or choose an exposure that "
+            + Operation.CHECK_EXPOSURES
+            + " reports as working");
   }
 
   private List<String> findings(String type, String name, ExposureSpec exposure) {

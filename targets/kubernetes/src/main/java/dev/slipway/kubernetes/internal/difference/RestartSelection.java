@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.text.Quantities;
@@ -92,7 +93,9 @@ public final class RestartSelection {
           FailureCode.UNSUPPORTED_CHANGE,
           prefix(plan)
               + "no node can restart while a change of the nodes is unfinished; nothing was changed"
-              + "\n  fix: wait for that change, or repeat it; status(...) shows why it is unfinished");
+              + "\n  fix: wait for that change, or repeat it; "
+              + Operation.STATUS
+              + " shows why it is unfinished");
     }
   }
 

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.AddressWatch;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -67,7 +68,8 @@ public final class AddressFollower implements AutoCloseable {
       return true;
     } catch (RuntimeException e) {
       tracker.report(
-          "follow", "retrying soon to update the advertised addresses: " + e.getMessage());
+          "follow",
+          "retrying soon to update the advertised addresses: " + ApiServerError.message(e));
       if (changes.tryAcquire(ATTEMPT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         tracker.report("follow", "the external addresses of brokers have changed again");
       }

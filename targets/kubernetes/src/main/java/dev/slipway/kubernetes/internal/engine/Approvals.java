@@ -32,15 +32,6 @@ final class Approvals {
    * them. The message lacks the valid one, which only a review may yield.
    */
   static void requireSame(String cluster, String approved, ChangeSet now) {
-    requireSame(cluster, approved, now, "diff(...)");
-  }
-
-  /**
-   * Refuses another approval.
-   *
-   * @param preview the call that returns the changes for a review
-   */
-  static void requireSame(String cluster, String approved, ChangeSet now, String preview) {
     // The deployment may compare more than the approved diff has, but not less.
     if (!now.approval().equals(approved)
         && !(now.approval() + Review.PARTIAL).equals(approved)
@@ -55,9 +46,7 @@ final class Approvals {
               + now.notCompared().stream()
                   .map(part -> "; not compared: " + part)
                   .collect(Collectors.joining())
-              + "; this call changed nothing\n  fix: review the result of "
-              + preview
-              + " again, and pass its approval");
+              + "; this call changed nothing\n  fix: review the changes again, and pass their approval");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -500,7 +501,9 @@ public final class ClusterDeployer {
               + "': the deployment is not complete within "
               + tracker.limit().toSeconds()
               + " s, and the remaining steps were not started\n"
-              + "  fix: deploy again to continue; readyWithin(...) of the target sets a longer limit",
+              + "  fix: deploy again to continue; "
+              + Operation.READY_WITHIN
+              + " sets a longer limit",
           List.of());
     }
   }

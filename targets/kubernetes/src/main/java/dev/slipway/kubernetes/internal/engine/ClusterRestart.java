@@ -100,8 +100,7 @@ public final class ClusterRestart {
     try (cluster) {
       changes = RestartReview.of(cluster);
     }
-    approval.ifPresent(digest ->
-        Approvals.requireSame(target.cluster().name(), digest, changes, "diffRestart(...)"));
+    approval.ifPresent(digest -> Approvals.requireSame(target.cluster().name(), digest, changes));
     new RequiredPermissions(target.client(), requests)
         .check(
             target.cluster().name(),

@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.PlaintextProber;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.call.Locked;
+import dev.slipway.kubernetes.internal.change.ChangeDigest;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.engine.DeletionPlan.Removal;
@@ -30,12 +31,14 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.setting.KeptVolumes;
+import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -96,14 +99,37 @@ public final class Deletion {
     return execute(requests -> {
       DeletionPlan running = observe(requests);
       requireKeptVolumes(running);
-      return running.changes();
+      running.requirePossible(running.observed().spec(plan.name(), target.providers()));
+      return approvable(running);
     });
   }
 
-  /** Deletes the cluster, and returns when its pods are gone. */
-  public void run() {
+  /**
+   * Returns the changes with an approval for this cluster and its specification. It doesn't depend
+   * on the remaining objects, so it also continues an interrupted deletion.
+   */
+  private ChangeSet approvable(DeletionPlan running) {
+    Stream<String> state =
+        running
+            .observed()
+            .all(ConfigMap.class)
+            .filter(running::isOwner)
+            .flatMap(map -> Stream.of(map.getMetadata().getUid(), StateCodec.read(map).digest()));
+    return running
+        .changes()
+        .withApproval(
+            ChangeDigest.of(
+                Stream.concat(Stream.of(PURPOSE, Boolean.toString(volumes)), state), List.of()));
+  }
+
+  /**
+   * Deletes the cluster, and returns when its pods are gone.
+   *
+   * @param approval the approval that the deletion must have; empty if it needs none
+   */
+  public void run(Optional<String> approval) {
     tracker.report("delete", "deleting the cluster" + (volumes ? " with its volumes" : ""));
-    ChangeSet done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
+    ChangeSet done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests, approval)));
     tracker.report("deleted", done.isEmpty() ? "there was nothing to delete" : remainder(done));
   }
 
@@ -129,17 +155,18 @@ public final class Deletion {
           "Cluster '"
               + plan.name()
               + "': a request to the API server failed during the deletion: "
-              + e.getMessage(),
+              + ApiServerError.message(e),
           e);
     }
   }
 
-  private ChangeSet attempt(RequestExecutor requests) {
+  private ChangeSet attempt(RequestExecutor requests, Optional<String> approval) {
     try (Call call = Call.open(target, target.request(PURPOSE))) {
       Locked locked =
           call.lockUnlessDeleted(
               tracker, () -> isBeingDeleted(PodNames.namespace(plan, NodeRole.BROKER)));
-      return new Deletion(target, storedPlan(locked), volumes, tracker).delete(requests, locked);
+      return new Deletion(target, storedPlan(locked), volumes, tracker)
+          .delete(requests, locked, approval);
     }
   }
 
@@ -174,11 +201,14 @@ public final class Deletion {
         tracker);
   }
 
-  private ChangeSet delete(RequestExecutor requests, Locked locked) {
+  private ChangeSet delete(RequestExecutor requests, Locked locked, Optional<String> approval) {
     DeletionPlan running = observe(requests);
     running.requirePossible(running.observed().spec(plan.name(), target.providers()));
     requireKeptVolumes(running);
     ChangeSet changes = running.changes();
+    approval
+        .filter(any -> !changes.isEmpty())
+        .ifPresent(given -> Approvals.requireSame(plan.name(), given, approvable(running)));
     admitted(running, locked).stopNodes(running, changes, requests, locked);
     // Pods that were being created meanwhile may have got volumes.
     DeletionPlan left = observe(requests);

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
@@ -96,7 +97,8 @@ record DeletionPlan(
           FailureCode.DATA_AT_RISK,
           "Cluster '"
               + plan.name()
-              + "': the cluster can't be deleted while it migrates to KRaft, since no later cluster could use its volumes; nothing was changed\n  fix: complete the migration or roll it back, then delete again. If all records may be lost, use deleteWithVolumes()");
+              + "': the cluster can't be deleted while it migrates to KRaft, since no later cluster could use its volumes; nothing was changed\n  fix: complete the migration or roll it back, then delete again. If all records may be lost, use "
+              + Operation.DELETE_WITH_VOLUMES);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -136,7 +137,8 @@ final class ManualChanges {
     Set<String> users = new TreeSet<>(named.users());
     users.removeIf(isCompared);
     PlannedUsers.of(goal).forEach(user -> users.removeAll(List.of(user.name(), user.principal())));
-    String reason = "undoManualChanges(...) names it, but the specification doesn't have it.";
+    String reason =
+        Operation.UNDO_MANUAL_CHANGES + " names it, but the specification doesn't have it.";
     String fix = "correct the name, or leave it out";
     target
         .skipped()

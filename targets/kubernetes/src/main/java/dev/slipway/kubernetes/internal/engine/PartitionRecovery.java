@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.text.ShortList;
@@ -16,6 +17,7 @@ import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.NodeDiagnosis;
 import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
@@ -28,13 +30,13 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -48,17 +50,56 @@ public final class PartitionRecovery {
   private PartitionRecovery() {}
 
   /** Elects the leaders under the Lease, and returns the names of their partitions. */
-  public static List<String> run(TargetContext target) {
+  public static List<String> run(TargetContext target, Optional<String> approval) {
     ProgressTracker tracker = target.begin();
     return Call.withPlan(
         target,
         target.request(PURPOSE).accepting(Acceptance.of(KafkaWrite.Kind.UNCLEAN_ELECTION)),
         tracker,
-        (call, plan) -> elect(call, plan, tracker));
+        (call, plan) ->
+            withElection(
+                call,
+                plan,
+                (election, admin) -> {
+                  approval
+                      .filter(any -> !election.names().isEmpty())
+                      .ifPresent(
+                          given -> Approvals.requireSame(plan.name(), given, election.changes()));
+                  return elect(election, admin, tracker);
+                }));
+  }
+
+  /** Returns the elections that {@link #run} would make, without making them. */
+  public static ChangeSet changes(TargetContext target, ClusterPlan plan) {
+    return withElection(
+        target,
+        plan,
+        (election, admin) -> {
+          if (election.names().isEmpty()) {
+            election.requireComplete();
+          }
+          return election.changes();
+        });
   }
 
   private static List<String> elect(
-      TargetContext target, ClusterPlan plan, ProgressTracker tracker) {
+      UncleanElection election, ClusterAdmin admin, ProgressTracker tracker) {
+    admin.replicas().electUnclean(election.choice().leaders());
+    List<String> names = election.names();
+    tracker.report(
+        "partitions",
+        names.isEmpty()
+            ? "no leader was elected"
+                + (election.isComplete() ? ", since no offline partition has a usable replica" : "")
+            : "leaders were elected for " + ShortList.of(names, MAX_NAMES));
+    reportOpenTransactions(admin, election.choice().leaders().keySet(), tracker);
+    election.requireComplete();
+    return names;
+  }
+
+  /** Reads the replicas of the offline partitions, and passes their election to some work. */
+  private static <T> T withElection(
+      TargetContext target, ClusterPlan plan, BiFunction<UncleanElection, ClusterAdmin, T> work) {
     try (KubernetesAccess access = new KubernetesAccess(target, plan);
         PodWatch watch = PodWatch.ofPods(target.client(), plan.name(), PodNames.namespaces(plan));
         ClusterAdmin admin = access.admin()) {
@@ -71,57 +112,16 @@ public final class PartitionRecovery {
               .filter(partition -> partition.brokers().size() > 1)
               .toList();
       Map<Integer, String> errors = new HashMap<>();
-      LeaderChoice choice =
-          LeaderChoice.of(
-              partitions, withData, waiting, readEnds(partitions, withData, access, errors));
-      List<String> unread = new ArrayList<>();
-      choice
-          .undecided()
-          .forEach((broker, own) ->
-              unread.add(
-                  "broker %d may have the latest records of %s, but its logs can't be read: %s"
-                      .formatted(
-                          broker,
-                          ShortList.of(
-                              own.stream().map(PartitionReplicas::name).toList(), MAX_NAMES),
-                          errors.get(broker))));
-      List<String> stuck = new ArrayList<>();
-      LeaderChoice.waitingForEachOther(partitions, waiting)
-          .forEach((broker, own) ->
-              stuck.add("broker " + broker + " waits for " + ShortList.of(own, MAX_NAMES)));
-      Map<PartitionReplicas, Integer> leaders = choice.leaders();
-      admin.replicas().electUnclean(leaders);
-      List<String> names = leaders.keySet().stream().map(PartitionReplicas::name).sorted().toList();
-      tracker.report(
-          "partitions",
-          names.isEmpty()
-              ? "no leader was elected"
-                  + (unread.isEmpty() && stuck.isEmpty()
-                      ? ", since no offline partition has a usable replica"
-                      : "")
-              : "leaders were elected for " + ShortList.of(names, MAX_NAMES));
-      reportOpenTransactions(admin, leaders.keySet(), tracker);
-      if (!unread.isEmpty()) {
-        throw new NotReadyException(
-            FailureCode.NODES_NOT_READY,
-            "Cluster '"
-                + plan.name()
-                + "': no leader was elected for some partitions"
-                + ShortList.lines("\n  - ", unread, MAX_NAMES)
-                + "\n  fix: start these brokers, or remove the cause of their errors, and call recoverPartitions() again. Keep their volumes, which may have the only copy of these records. If a volume is lost, diagnose() names it",
-            List.of());
-      }
-      if (!stuck.isEmpty()) {
-        throw new NotReadyException(
-            FailureCode.NODES_NOT_READY,
-            "Cluster '"
-                + plan.name()
-                + "': brokers with outdated volumes wait for each other, since each may have the latest records of a partition that another one lacks"
-                + ShortList.lines("\n  - ", stuck, MAX_NAMES)
-                + "\n  fix: choose one of these brokers, and elect leaders for the partitions that it waits for with kafka-leader-election.sh --election-type unclean. This loses the records of these partitions that the elected replicas lack. When that broker has started, call recoverPartitions() again",
-            List.of());
-      }
-      return names;
+      Map<Integer, Map<PartitionReplicas, LogEnd>> ends =
+          readEnds(partitions, withData, access, errors);
+      return work.apply(
+          new UncleanElection(
+              target.cluster(),
+              LeaderChoice.of(partitions, withData, waiting, ends),
+              ends,
+              errors,
+              LeaderChoice.waitingForEachOther(partitions, waiting)),
+          admin);
     } catch (IllegalStateException e) {
       throw new NotReadyException(
           FailureCode.TIMED_OUT,
@@ -129,7 +129,9 @@ public final class PartitionRecovery {
               + plan.name()
               + "': not all partitions are recovered: "
               + e.getMessage()
-              + "\n  fix: call recoverPartitions() again to continue",
+              + "\n  fix: run "
+              + Operation.RECOVER
+              + " again to continue",
           List.of(),
           e);
     }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.FailureCode;
@@ -72,7 +73,9 @@ final class RepeatedChange {
         FailureCode.CONCURRENT_CHANGE,
         cluster.prefix()
             + "the update continued an unfinished change, and has stopped because another caller waits for the cluster's Lease; completed steps remain"
-            + "\n  fix: repeat the call to continue; status(...) shows why the change is unfinished",
+            + "\n  fix: repeat the call to continue; "
+            + Operation.STATUS
+            + " shows why the change is unfinished",
         List.of());
   }
 }

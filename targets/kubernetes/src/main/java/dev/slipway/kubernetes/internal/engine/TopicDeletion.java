@@ -20,6 +20,11 @@ record TopicDeletion(Set<String> topics) implements ClusterCall.Arguments {
    * Returns the update that removes the topics from a specification, or throws if one must stay.
    */
   UpdateRequest of(ClusterSpec current) {
+    requirePossible(current);
+    return UpdateRequest.of(current, this::without, Set.of());
+  }
+
+  void requirePossible(ClusterSpec current) {
     String headline = ClusterRef.of(current).prefix() + "topics can't be deleted";
     Findings.requireNone(
         FailureCode.INVALID_SPECIFICATION,
@@ -45,7 +50,6 @@ record TopicDeletion(Set<String> topics) implements ClusterCall.Arguments {
             .map(value -> "the brokers have delete.topic.enable=false")
             .toList(),
         "first deploy the brokers with delete.topic.enable=true");
-    return UpdateRequest.of(current, this::without, Set.of());
   }
 
   private ClusterSpec without(ClusterSpec spec) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.AddressSource;
@@ -303,8 +304,8 @@ public final class AddressVerifier {
                 "advertise",
                 why.isRefusedLogin()
                     ? why.describe(address, broker)
-                    : "broker %d advertises %s, which does not lead to it from here: %s. That is expected if the load balancer is private; call verify() where the clients are"
-                        .formatted(broker, address, why.reason())));
+                    : "broker %d advertises %s, which does not lead to it from here: %s. That is expected if the load balancer is private; run %s where the clients are"
+                        .formatted(broker, address, why.reason(), Operation.VERIFY)));
   }
 
   private Optional<Failure> await(

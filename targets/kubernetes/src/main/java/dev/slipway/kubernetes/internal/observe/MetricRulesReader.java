@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.observe;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.metric.ExporterRules;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
@@ -46,7 +47,7 @@ record MetricRulesReader(KubernetesClient client, ClusterSpec spec) {
       throw invalid(
           name,
           "The ConfigMap " + place + " doesn't exist.",
-          "create it first, or pass its text to rules(...)");
+          "create it first, or pass its text to " + Option.RULES);
     }
     String text = found.getData().get(key);
     if (text == null) {
@@ -59,7 +60,7 @@ record MetricRulesReader(KubernetesClient client, ClusterSpec spec) {
               + ". It has "
               + PrintableText.of(found.getData().keySet().toString())
               + ".",
-          "name the key with rulesKey(...)");
+          "name the key with " + Option.RULES_KEY);
     }
     try {
       ExporterRules.parse(text);

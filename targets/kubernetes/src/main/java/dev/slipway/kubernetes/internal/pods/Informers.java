@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.pods;
 
 import dev.slipway.core.internal.thread.DaemonThreads;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
@@ -37,7 +38,7 @@ public final class Informers {
       throw e;
     } catch (RuntimeException e) {
       throw new KubernetesClientException(
-          "A watch of Kubernetes objects can't start: " + e.getMessage(), e);
+          "A watch of Kubernetes objects can't start: " + ApiServerError.message(e), e);
     }
   }
 

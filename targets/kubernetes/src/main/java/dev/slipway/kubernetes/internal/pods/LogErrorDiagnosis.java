@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.pods;
 
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ClassNames;
 import java.util.List;
 import java.util.Optional;
@@ -23,36 +25,11 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
   private static final String OTHER_CLUSTER =
       "kept volumes of two clusters were mixed; fix: attach the node's own volume again. Restore no snapshot: other replicas could discard all later records";
 
-  // The messages about meta.properties in Kafka 3.9 differ from those of earlier versions.
-  private static final List<Known> KNOWN =
-      List.of(
-          new Known("Invalid cluster.id in", MIXED_VOLUMES),
-          new Known("InconsistentClusterIdException", MIXED_VOLUMES),
-          new Known("The volume holds the data of another cluster", OTHER_CLUSTER),
-          new Known("Stored node id ", OTHER_BROKER),
-          new Known("InconsistentBrokerIdException", OTHER_BROKER),
-          new Known(
-              "in use by already registered broker",
-              "two brokers advertise the same address; fix: expose each at its own address,"
-                  + " as nodePortPerBroker() does"),
-          new Known(
-              ClassNames.kafka("common.config.ConfigException"), "the broker refuses its settings"),
-          new Known(
-              "QuorumPeerConfig$ConfigException", "the ZooKeeper server refuses its settings"),
-          new Known(
-              "Invalid config, exiting abnormally", "the ZooKeeper server refuses its settings"),
-          new Known(
-              "Unable to load database on disk",
-              "the data on the volume is damaged or of another version"));
-
   // ZooKeeper's client reports an unresolved name in any of these forms. KRaft always logs
   // its voters unresolved.
   private static final Pattern UNRESOLVED =
       Pattern.compile(
           "java\\.net\\.UnknownHostException: |Unable to resolve address: |^(?!.*(VoterSet|Endpoints)\\().*/<unresolved>:");
-  private static final String OTHER_DOMAIN =
-      "a host name does not resolve in the pod, which is normal until the pod of that name runs; fix: if the Kubernetes cluster has another DNS"
-          + " domain, set KubernetesTarget.clusterDomain(...). The 'search' line in /etc/resolv.conf of any pod shows the domain";
 
   // Start scripts, Kafka and ZooKeeper report a data folder that they can't write in these forms.
   private static final Pattern NOT_WRITABLE =
@@ -81,8 +58,9 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
    * that start together can't be resolved for a moment.
    */
   public static Optional<LogErrorDiagnosis> in(List<String> log) {
+    List<Known> errors = knownErrors();
     for (String line : log) {
-      for (Known known : KNOWN) {
+      for (Known known : errors) {
         if (line.contains(known.text())) {
           return Optional.of(new LogErrorDiagnosis(line.strip(), known.meaning(), true));
         }
@@ -105,7 +83,7 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
                     .map(line ->
                         new LogErrorDiagnosis(
                             line.strip(),
-                            "the volume is full; fix: deploy a larger size in storage(...)",
+                            "the volume is full; fix: deploy a larger size in " + Option.STORAGE,
                             false)))
             .or(() ->
                 log.stream()
@@ -126,7 +104,7 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
         .reduce((before, last) -> last)
         .map(line ->
             new LogErrorDiagnosis(
-                line.strip(), UNRESOLVED.matcher(line).find() ? OTHER_DOMAIN : "", false));
+                line.strip(), UNRESOLVED.matcher(line).find() ? otherDomain() : "", false));
   }
 
   /** Returns the last line of the agent, if it waits with a volume that may be the latest. */
@@ -141,5 +119,35 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
   @Override
   public String toString() {
     return meaning.isEmpty() ? line : meaning + " (" + line + ")";
+  }
+
+  // The messages about meta.properties in Kafka 3.9 differ from those of earlier versions.
+  private static List<Known> knownErrors() {
+    return List.of(
+        new Known("Invalid cluster.id in", MIXED_VOLUMES),
+        new Known("InconsistentClusterIdException", MIXED_VOLUMES),
+        new Known("The volume holds the data of another cluster", OTHER_CLUSTER),
+        new Known("Stored node id ", OTHER_BROKER),
+        new Known("InconsistentBrokerIdException", OTHER_BROKER),
+        new Known(
+            "in use by already registered broker",
+            "two brokers advertise the same address; fix: expose each at its own address, as "
+                + Option.NODE_PORT_PER_BROKER
+                + " does"),
+        new Known(
+            ClassNames.kafka("common.config.ConfigException"), "the broker refuses its settings"),
+        new Known("QuorumPeerConfig$ConfigException", "the ZooKeeper server refuses its settings"),
+        new Known(
+            "Invalid config, exiting abnormally", "the ZooKeeper server refuses its settings"),
+        new Known(
+            "Unable to load database on disk",
+            "the data on the volume is damaged or of another version"));
+  }
+
+  private static String otherDomain() {
+    return "a host name does not resolve in the pod, which is normal until the pod of that name runs; fix: if the Kubernetes cluster has another DNS"
+        + " domain, set "
+        + Operation.CLUSTER_DOMAIN
+        + ". The 'search' line in /etc/resolv.conf of any pod shows the domain";
   }
 }

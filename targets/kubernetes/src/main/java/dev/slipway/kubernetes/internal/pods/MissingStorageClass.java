@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.pods;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.Event;
@@ -16,12 +17,6 @@ import java.util.stream.Stream;
  * StorageClasses has no other source.
  */
 public final class MissingStorageClass {
-
-  /** The alternative to a default class. It replaces claims that were never bound. */
-  private static final String WITHOUT_VOLUMES =
-      ". Or, if the cluster is new and its data may be lost with the pods, use storage(ephemeral()) ["
-          + ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()
-          + "]";
 
   private MissingStorageClass() {}
 
@@ -79,8 +74,19 @@ public final class MissingStorageClass {
                 + event.getInvolvedObject().getName()
                 + " gets no volume: "
                 + message
-                + "\n    fix: name a class that 'kubectl get storageclass' lists, as in storage(persistent(\"10Gi\", \"CLASS\")), or create a PersistentVolume that fits the claim; then deploy again"
-                + ("FailedBinding".equals(event.getReason()) ? WITHOUT_VOLUMES : ""))
+                + "\n    fix: name a class that 'kubectl get storageclass' lists, as in "
+                + Option.STORAGE.with(Option.PERSISTENT.with("10Gi", "CLASS"))
+                + ", or create a PersistentVolume that fits the claim; then deploy again"
+                + ("FailedBinding".equals(event.getReason()) ? withoutVolumes() : ""))
         : Optional.empty();
+  }
+
+  /** The alternative to a default class. It replaces claims that were never bound. */
+  private static String withoutVolumes() {
+    return ". Or, if the cluster is new and its data may be lost with the pods, use "
+        + Option.STORAGE.with(Option.EPHEMERAL)
+        + " ["
+        + ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()
+        + "]";
   }
 }

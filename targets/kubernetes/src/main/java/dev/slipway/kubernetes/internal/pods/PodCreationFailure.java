@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.pods;
 
+import dev.slipway.core.internal.advice.Option;
+
 /**
  * The reason why the API server refused to let a controller create a pod, taken from the
  * controller's warning event.
@@ -21,10 +23,6 @@ public record PodCreationFailure(String meaning, boolean lasting) {
       "the namespace's Pod Security level forbids these settings; fix: remove these settings from the pod, or set another"
           + " level by the namespace's label pod-security.kubernetes.io/enforce";
 
-  private static final String OPENSHIFT_IDS =
-      "OpenShift assigns user and group ids itself; fix: specify pod(pod -> pod.withoutIds(true))"
-          + " for the brokers, and for ZooKeeper or dedicated controllers";
-
   private static final PodCreationFailure PASSING = new PodCreationFailure("", false);
 
   /** Interprets a warning, given as its reason and message. */
@@ -38,7 +36,7 @@ public record PodCreationFailure(String meaning, boolean lasting) {
     }
     if (warning.contains("security context constraint")
         && (warning.contains("runAsUser") || warning.contains("fsGroup"))) {
-      return new PodCreationFailure(OPENSHIFT_IDS, true);
+      return new PodCreationFailure(openShiftIds(), true);
     }
     if (warning.contains("violates PodSecurity")) {
       return new PodCreationFailure(
@@ -56,5 +54,11 @@ public record PodCreationFailure(String meaning, boolean lasting) {
   public static String explained(String warning) {
     String meaning = of(warning).meaning();
     return meaning.isEmpty() ? warning : warning + " (" + meaning + ")";
+  }
+
+  private static String openShiftIds() {
+    return "OpenShift assigns user and group ids itself; fix: specify "
+        + Option.POD.having(Option.WITHOUT_IDS.with(true))
+        + " for the brokers, and for ZooKeeper or dedicated controllers";
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.pods;
 
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ContainerResource;
@@ -71,7 +72,7 @@ public final class PodLog {
               .getLog();
       return log == null ? List.of() : log.lines().toList();
     } catch (KubernetesClientException e) {
-      return List.of("(no log: " + e.getMessage() + ")");
+      return List.of("(no log: " + ApiServerError.message(e) + ")");
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.plan.ClusterPlan;
@@ -46,9 +48,11 @@ public record ForeignWorkloads(Difference difference) {
             .toList();
     String fix =
         foreign.stream().allMatch(Ownership::isAlias)
-            ? "set another name in externalNames(...). If the clients of these Services are to switch to this cluster, delete them instead"
-            : "give the cluster another name or namespace. To deploy into namespaces that already exist, use"
-                + " inExistingNamespaces(...)";
+            ? "set another name in "
+                + Option.EXTERNAL_NAMES.with(Options.ANY)
+                + ". If the clients of these Services are to switch to this cluster, delete them instead"
+            : "give the cluster another name or namespace. To deploy into namespaces that already exist, use "
+                + Option.IN_EXISTING_NAMESPACES;
     Findings.requireNone(
         FailureCode.NOT_OWNED,
         "Cluster '"

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.ApplyException;
@@ -25,12 +26,15 @@ public final class OldListenerCheck {
             FailureCode.UNSUPPORTED_CHANGE,
             "Cluster '"
                 + next.name()
-                + "': keepOldListenersFor(...) can't keep the addresses of listener "
+                + "': "
+                + Operation.KEEP_OLD_LISTENERS
+                + " can't keep the addresses of listener "
                 + old.name()
                 + ", because the brokers restart "
                 + reason.get()
                 + "; nothing was changed"
-                + "\n  fix: add the new exposure as a listener of another name, move the clients, then remove the old listener without keepOldListenersFor(...)");
+                + "\n  fix: add the new exposure as a listener of another name, move the clients, then remove the old listener without "
+                + Operation.KEEP_OLD_LISTENERS);
       }
     }
   }

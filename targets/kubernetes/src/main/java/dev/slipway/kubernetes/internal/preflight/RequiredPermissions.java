@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -184,7 +185,9 @@ public final class RequiredPermissions {
               + cluster
               + "': the account lacks permissions; nothing was changed\n  - "
               + String.join("\n  - ", missing)
-              + "\n  fix: add these permissions to a Role or ClusterRole that is bound to the account; with inExistingNamespaces(...), none for namespaces is needed");
+              + "\n  fix: add these permissions to a Role or ClusterRole that is bound to the account; with "
+              + Option.IN_EXISTING_NAMESPACES
+              + ", none for namespaces is needed");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
@@ -74,7 +75,8 @@ public final class RetainedVolumeCheck {
               + " The restart would lose the cluster's metadata, and the brokers could no longer use their data; nothing was changed"
               + "\n  fix: leave the change out, or back up the topics and restore them into a second cluster whose "
               + node
-              + " has storage(persistent(...))");
+              + " has "
+              + Option.STORAGE.with(Option.PERSISTENT));
     }
   }
 
@@ -103,13 +105,14 @@ public final class RetainedVolumeCheck {
             && !stored.equals(planned)) {
           throw new ApplyException(
               FailureCode.DATA_AT_RISK,
-              "Cluster '%s': %s has data in the layout '%s', but the specification has '%s' in %s.layout; nothing was changed\n  fix: set the values of the volumes with layout(...). Only if all their data may be lost, delete the volumes instead"
+              "Cluster '%s': %s has data in the layout '%s', but the specification has '%s' in %s.layout; nothing was changed\n  fix: set the values of the volumes with %s. Only if all their data may be lost, delete the volumes instead"
                   .formatted(
                       spec.name(),
                       Ownership.named(claim),
                       stored.orElse("default"),
                       planned.orElse("default"),
-                      nodes.role().program()));
+                      nodes.role().program(),
+                      Option.LAYOUT));
         }
       }
     }

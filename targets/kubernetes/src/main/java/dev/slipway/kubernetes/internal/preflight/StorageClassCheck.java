@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.FailureCode;
@@ -38,7 +39,9 @@ public final class StorageClassCheck {
             + reasons.entrySet().stream()
                 .map(set -> "\n  - " + Ownership.named(set.getKey()) + ": " + set.getValue())
                 .collect(Collectors.joining())
-            + "\n  fix: name an existing class, as in storage(persistent(\"10Gi\", \"CLASS\")), or create the missing class or PersistentVolumes for it, and deploy again",
+            + "\n  fix: name an existing class, as in "
+            + Option.STORAGE.with(Option.PERSISTENT.with("10Gi", "CLASS"))
+            + ", or create the missing class or PersistentVolumes for it, and deploy again",
         List.of());
   }
 
@@ -93,7 +96,11 @@ public final class StorageClassCheck {
         .map(reason ->
             claim.getSpec().getStorageClassName() == null
                 ? reason
-                    + ". Name a class with storage(persistent(\"10Gi\", \"CLASS\")). Or, if the data may be lost with the pods, use storage(ephemeral()) ["
+                    + ". Name a class with "
+                    + Option.STORAGE.with(Option.PERSISTENT.with("10Gi", "CLASS"))
+                    + ". Or, if the data may be lost with the pods, use "
+                    + Option.STORAGE.with(Option.EPHEMERAL)
+                    + " ["
                     + ProblemCode.NO_DEFAULT_STORAGE_CLASS.id()
                     + "]"
                 : reason);

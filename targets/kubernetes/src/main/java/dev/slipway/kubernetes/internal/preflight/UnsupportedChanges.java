@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -169,7 +171,9 @@ public final class UnsupportedChanges {
                 claims.size() == 1
                         && before.size() == 1
                         && claims.get(0).getSpec().getStorageClassName() == null
-                    ? "name the StorageClass in storage(...), since the default class is unknown or not the present one"
+                    ? "name the StorageClass in "
+                        + Option.STORAGE
+                        + ", since the default class is unknown or not the present one"
                     : "keep the deployed storage, or restore a backup into a cluster of another name. Only nodes that have exactly one volume, and keep it, can move to another one");
     fix.ifPresent(text ->
         refused.add(
@@ -266,7 +270,7 @@ public final class UnsupportedChanges {
           "Cluster '"
               + cluster
               + "': the takeover isn't finished, and a deployment would make a rollback to the Helm release impossible; nothing was changed"
-              + "\n  fix: call takeOver(...), finish() or rollBack() of the BitnamiRelease");
+              + "\n  fix: continue, finish or roll back the takeover, with the program that has begun it");
     }
   }
 
@@ -277,7 +281,8 @@ public final class UnsupportedChanges {
           FailureCode.UNSUPPORTED_CHANGE,
           "Cluster '"
               + stage.name()
-              + "': a migration to KRaft has no manifests, since its phases need checks and changes in ZooKeeper\n  fix: use deploy(...)");
+              + "': a migration to KRaft has no manifests, since its phases need checks and changes in ZooKeeper\n  fix: use "
+              + Operation.DEPLOY);
     }
   }
 }

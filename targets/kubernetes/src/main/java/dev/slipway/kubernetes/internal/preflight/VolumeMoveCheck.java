@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
@@ -44,7 +46,12 @@ public final class VolumeMoveCheck {
             .filter(move -> !move.isBegun())
             .map(VolumeMoveCheck::describe)
             .toList(),
-        "keep the deployed storage. To move the nodes one at a time, review diff(...) and call deployApproved(...), or use a target with deleteEmptiedVolumes()");
+        "keep the deployed storage. To move the nodes one at a time, review "
+            + Operation.DIFF
+            + " and run "
+            + Operation.DEPLOY_APPROVED
+            + ", or use "
+            + Operation.DELETE_EMPTIED_VOLUMES);
   }
 
   private static String describe(VolumeMove move) {
@@ -78,7 +85,7 @@ public final class VolumeMoveCheck {
     if (nodes.role() == NodeRole.ZOOKEEPER && nodes.replicas() < MIN_VOTERS) {
       return refusal(
           "Fewer than 3 ZooKeeper servers have no quorum while one is empty",
-          "migrate to kraft(...) with controllers on the new storage, or " + BACKUP);
+          "migrate to " + Option.KRAFT + " with controllers on the new storage, or " + BACKUP);
     }
     if (nodes.roles().contains(NodeRole.CONTROLLER) && nodes.replicas() < MIN_VOTERS) {
       return refusal(
@@ -150,7 +157,9 @@ public final class VolumeMoveCheck {
                     VolumeMove.storage(move.template())),
             "specify at least "
                 + (mebibytes(bytes) * 100 / MoveSafety.MAX_PERCENT + 1)
-                + "Mi in storage(...), or keep the former storage");
+                + "Mi in "
+                + Option.STORAGE
+                + ", or keep the former storage");
   }
 
   /** Returns the finding if second replicas of a broker's single replicas overfill another one. */

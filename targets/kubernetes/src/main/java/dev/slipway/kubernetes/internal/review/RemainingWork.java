@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.problem.Problem;
@@ -26,7 +27,8 @@ final class RemainingWork {
             SkippedEntities.topic(
                 topic.name(),
                 "The specification no longer has this topic. It stays in Kafka with its records.",
-                "only if its records may be lost, delete the topic with deleteTopics(...)"));
+                "only if its records may be lost, delete the topic with "
+                    + Operation.DELETE_TOPICS.naming(List.of(topic.name()))));
       }
     }
     if (next.kafka().brokers() > deployed.kafka().brokers()) {
@@ -37,7 +39,9 @@ final class RemainingWork {
               "kafka.brokers",
               Integer.toString(next.kafka().brokers()),
               "Existing partitions stay on their brokers. Kafka doesn't move them to new ones.",
-              "to spread them over all brokers, call rebalance() after the deployment"));
+              "to spread them over all brokers, run "
+                  + Operation.REBALANCE
+                  + " after the deployment"));
     }
     return warnings;
   }

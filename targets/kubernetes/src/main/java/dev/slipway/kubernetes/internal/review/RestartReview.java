@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
@@ -87,7 +88,9 @@ public final class RestartReview {
             warning(
                 awaited,
                 "The call waits for other nodes that aren't ready, and fails if they don't become ready: ",
-                "repair these nodes first, or restart them too; status(...) shows why they aren't ready"))
+                "repair these nodes first, or restart them too; "
+                    + Operation.STATUS
+                    + " shows why they aren't ready"))
         .toList();
   }
 

@@ -4,6 +4,8 @@ import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
@@ -14,16 +16,14 @@ import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.PatchRecord;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
-import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Finds the risks of undone patches, and those of the steps that delete a cluster. */
 public final class StepRisks {
@@ -60,23 +60,50 @@ public final class StepRisks {
   /** Returns the risks of the steps that delete a cluster. */
   public static List<ChangeRisk> ofDeletion(ClusterPlan plan, List<ChangeStep> steps) {
     List<ChangeRisk> risks = new ArrayList<>();
-    Set<String> brokers = new HashSet<>(PodNames.nodes(plan, NodeRole.BROKER));
-    brokers.add(plan.workload(NodeRole.BROKER).orElseThrow().name());
     for (ChangeStep step : steps) {
       if (step.kind() == Step.Kind.DISCARD) {
         risks.add(ChangeRisk.ofChanges(RiskCode.DELETED_VOLUMES, step.changes()));
       } else if (step.kind() == Step.Kind.VACATE) {
         risks.add(ChangeRisk.ofChanges(RiskCode.DELETED_NAMESPACES, step.changes()));
-      } else if (step.kind() == Step.Kind.STOP
-          && step.changes().stream()
-              .flatMap(change -> change.subject().resource().stream())
-              .anyMatch(object -> brokers.contains(object.name()))) {
-        risks.add(ChangeRisk.ofChanges(RiskCode.STOPPED_BROKERS, step.changes()));
-        if (plan.spec().kafka().storage() instanceof StorageSpec.Ephemeral) {
-          risks.add(ChangeRisk.ofChanges(RiskCode.RECORDS_LOST_BY_STOP, step.changes()));
-        }
+      } else if (step.kind() == Step.Kind.REMOVE) {
+        risks.addAll(ofCa(plan, step));
+      } else if (step.kind() == Step.Kind.STOP) {
+        plan.workloads().stream()
+            .filter(nodes -> nodes.name().equals(step.subject()))
+            .forEach(nodes -> risks.addAll(ofStop(nodes, step)));
       }
     }
     return risks;
+  }
+
+  private static List<ChangeRisk> ofStop(WorkloadPlan nodes, ChangeStep step) {
+    boolean hasVolumes = nodes.asked().storage() instanceof StorageSpec.Persistent;
+    List<RiskCode> codes = new ArrayList<>();
+    if (nodes.role() == NodeRole.BROKER) {
+      codes.add(RiskCode.STOPPED_BROKERS);
+    }
+    if (!hasVolumes) {
+      codes.add(
+          nodes.role() == NodeRole.BROKER
+              ? RiskCode.RECORDS_LOST_BY_STOP
+              : RiskCode.METADATA_LOST_BY_STOP);
+    }
+    return codes.stream().map(code -> ChangeRisk.ofChanges(code, step.changes())).toList();
+  }
+
+  private static List<ChangeRisk> ofCa(ClusterPlan plan, ChangeStep removal) {
+    return SecurityPlan.of(plan).stream()
+        .map(security -> new CredentialSecrets(security).ofCas())
+        .flatMap(name ->
+            removal.changes().stream()
+                .filter(change ->
+                    change
+                        .subject()
+                        .resource()
+                        .filter(
+                            object -> object.kind().equals("Secret") && object.name().equals(name))
+                        .isPresent()))
+        .map(secret -> ChangeRisk.ofChanges(RiskCode.DELETED_CA, List.of(secret)))
+        .toList();
   }
 }

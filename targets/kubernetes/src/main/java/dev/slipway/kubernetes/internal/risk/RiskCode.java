@@ -52,6 +52,17 @@ public enum RiskCode {
       false),
   RECORDS_LOST_BY_STOP(
       Risk.Kind.DELETES_DATA, "the brokers have no volumes, so all records are lost", false),
+  METADATA_LOST_BY_STOP(
+      Risk.Kind.DELETES_DATA,
+      "the nodes with the metadata have no volumes, so all topics are lost",
+      false),
+  DELETED_TOPICS(Risk.Kind.DELETES_DATA, "topics are deleted with their records"),
+  UNCLEAN_ELECTION(
+      Risk.Kind.DELETES_DATA,
+      "records that the elected replicas lack are lost, even if a lost volume returns"),
+  DELETED_CA(
+      Risk.Kind.IRREVERSIBLE,
+      "the CA is deleted, so the clients of a later cluster need new credentials"),
   LOST_METADATA(
       Risk.Kind.DELETES_DATA,
       "the only %s restarts and has no volume, so all topics are lost",

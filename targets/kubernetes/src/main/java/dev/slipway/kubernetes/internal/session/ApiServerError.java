@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -7,12 +9,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.concurrent.ExecutionException;
 
 /** Interprets the errors with which the API server refuses an object, and adds advice. */
 public final class ApiServerError {
-  /** The advice for a NodePort that isn't available. */
-  public static final String OTHER_PORT =
-      "; set another port by from(...), or omit from(...) so that Kubernetes chooses the port";
 
   private ApiServerError() {}
 
@@ -89,7 +89,9 @@ public final class ApiServerError {
           "; grant '"
               + verb(verb)
               + "' on this resource to the Kubernetes account"
-              + (object.getKind().equals("Namespace") ? ", or use inExistingNamespace(...)" : "");
+              + (object.getKind().equals("Namespace")
+                  ? ", or use " + Option.IN_EXISTING_NAMESPACE
+                  : "");
     }
     return verb + " " + Ownership.named(object) + ": " + reason(e) + fix;
   }
@@ -104,15 +106,13 @@ public final class ApiServerError {
 
   /** Returns the server's message in one line, with advice. */
   public static String reason(KubernetesClientException e) {
-    String server =
-        e.getStatus() != null && e.getStatus().getMessage() != null
-            ? e.getStatus().getMessage()
-            : String.valueOf(e.getMessage());
+    String server = message(e);
     String fix = "";
     if (isOfFields(e)) {
-      fix = "; leave the field to that manager, or take ownership with forceConflicts()";
+      fix =
+          "; leave the field to that manager, or take ownership with " + Operation.FORCE_CONFLICTS;
     } else if (server.contains("provided port is")) {
-      fix = OTHER_PORT;
+      fix = otherPort();
     } else if (server.contains("spec.loadBalancerClass")) {
       fix =
           "; the loadBalancerClass of a Service can't change. If its clients may be disconnected meanwhile, delete this Service, wait until it is gone, and deploy again";
@@ -120,10 +120,25 @@ public final class ApiServerError {
     return server.replace('\n', ' ') + fix;
   }
 
+  /**
+   * Returns the message of a failure. That of a refused request is the server's own, since the
+   * client adds a dump of the response.
+   */
+  public static String message(Throwable failure) {
+    if (failure instanceof KubernetesClientException refusal
+        && refusal.getStatus() != null
+        && refusal.getStatus().getMessage() != null) {
+      return refusal.getStatus().getMessage();
+    }
+    return failure instanceof ExecutionException && failure.getCause() != null
+        ? message(failure.getCause())
+        : String.valueOf(failure.getMessage());
+  }
+
   /** Returns the message of a failure, with the error of the connection if it has one. */
   public static String withRootCause(Throwable failure) {
     Throwable root = rootCause(failure);
-    return failure.getMessage() + (root instanceof IOException ? " (" + root + ")" : "");
+    return message(failure) + (root instanceof IOException ? " (" + root + ")" : "");
   }
 
   static Throwable rootCause(Throwable failure) {
@@ -132,5 +147,14 @@ public final class ApiServerError {
 
   private static String verb(String verb) {
     return verb.equals("apply") ? "patch" : verb;
+  }
+
+  /** The advice for a NodePort that isn't available. */
+  public static String otherPort() {
+    return "; set another port by "
+        + Option.FROM
+        + ", or omit "
+        + Option.FROM
+        + " so that Kubernetes chooses the port";
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
@@ -293,7 +294,9 @@ public final class ClusterCall {
         continues || joined != null
             ? ", and the change continues in this JVM\n  fix: repeat the call to get its result"
             : hasOtherChange()
-                ? ", while an earlier change of this cluster continues in this JVM\n  fix: repeat the call; status(...) shows the step of that change"
+                ? ", while an earlier change of this cluster continues in this JVM\n  fix: repeat the call; "
+                    + Operation.STATUS
+                    + " shows the step of that change"
                 : "\n  fix: repeat the call";
     if (!continues) {
       thread.interrupt();

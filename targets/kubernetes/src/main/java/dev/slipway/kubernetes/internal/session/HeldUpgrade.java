@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
 public final class HeldUpgrade {
 
   private static final String FINDING = "An upgrade or a migration of this cluster is held.";
-  private static final String FIX =
-      "use holdBeforeFinalizing() of the target, unless you want to finalize it";
 
   private HeldUpgrade() {}
 
@@ -51,7 +50,8 @@ public final class HeldUpgrade {
         "kafka.version",
         "",
         FINDING + " This call keeps the hold.",
-        "only if the former version or ZooKeeper is no longer needed, deploy without keepHold()");
+        "only if the former version or ZooKeeper is no longer needed, deploy with "
+            + Operation.FINALIZE);
   }
 
   /**
@@ -62,7 +62,7 @@ public final class HeldUpgrade {
     return state
         .filter(any -> !target.options().transition().keepsHold())
         .filter(read -> read.read(StateField.HELD))
-        .map(held -> "\n  " + FINDING + " If you deploy, " + FIX + ".")
+        .map(held -> "\n  " + FINDING + " If you deploy, " + fix() + ".")
         .orElse("");
   }
 
@@ -83,7 +83,7 @@ public final class HeldUpgrade {
                       "kafka.version",
                       "",
                       FINDING,
-                      "if you deploy, " + FIX)),
+                      "if you deploy, " + fix())),
               target.begin());
     }
   }
@@ -151,5 +151,9 @@ public final class HeldUpgrade {
     copy.setStackTrace(failure.getStackTrace());
     Stream.of(failure.getSuppressed()).forEach(copy::addSuppressed);
     return copy;
+  }
+
+  private static String fix() {
+    return "use " + Operation.HOLD_BEFORE_FINALIZING + ", unless you want to finalize it";
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
@@ -38,7 +39,7 @@ public final class SkippedEntities {
   /** Returns a warning about each topic and user of other updates that are unfinished. */
   public static List<Problem> of(PendingUpdate others) {
     String reason = "An earlier update of it is stored, but may not be applied.";
-    String fix = "repeat that update, or complete all with update(name, namespace, spec -> spec)";
+    String fix = "repeat that update, or complete all with " + Operation.COMPLETE_UPDATES;
     return Stream.concat(
             others.entities().topics().stream().map(topic -> topic(topic, reason, fix)),
             others.entities().users().stream().map(user -> user(user, reason, fix)))
@@ -59,7 +60,7 @@ public final class SkippedEntities {
                 "kafka",
                 "",
                 "An earlier change of the nodes is stored but unfinished, and this call doesn't continue it.",
-                "repeat that change alone; status(...) shows why it is unfinished"));
+                "repeat that change alone; " + Operation.STATUS + " shows why it is unfinished"));
   }
 
   private static Problem warning(String list, String name, String reason, String fix) {

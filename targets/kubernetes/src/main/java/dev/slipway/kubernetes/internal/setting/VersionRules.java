@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.image.KafkaImage;
 import dev.slipway.core.model.KafkaSpec;
@@ -50,8 +51,8 @@ final class VersionRules {
           && protocol.compareTo(specified.orElse(protocol)) > 0) {
         throw new ApplyException(
             FailureCode.UNSUPPORTED_CHANGE,
-            "Cluster '%s': broker %d uses the protocol %s with the new image, but version %s is specified. The rolling restart has stopped.\n  fix: set version(...) to the version in the image, or deploy the former image"
-                .formatted(plan.name(), id, protocol, specified.orElseThrow()));
+            "Cluster '%s': broker %d uses the protocol %s with the new image, but version %s is specified. The rolling restart has stopped.\n  fix: set %s to the version in the image, or deploy the former image"
+                .formatted(plan.name(), id, protocol, specified.orElseThrow(), Option.VERSION));
       }
     });
   }

@@ -117,10 +117,13 @@ public final class ClusterState implements StateValues {
       SpecJson json,
       SecretSource secrets,
       Function<ClusterSpec, KubernetesFacts> facts) {
+    return storedPlan(spec, json, secrets).orElseGet(() -> Planner.adopt(spec, facts.apply(spec)));
+  }
+
+  /** Returns the plan that was deployed; empty if this state doesn't have it. */
+  public Optional<ClusterPlan> storedPlan(ClusterSpec spec, SpecJson json, SecretSource secrets) {
     // Objects that were exported before their Services had ports contain an incomplete plan.
-    return OwnerObject.plan(object, spec, json, secrets)
-        .filter(ClusterPlan::complete)
-        .orElseGet(() -> Planner.adopt(spec, facts.apply(spec)));
+    return OwnerObject.plan(object, spec, json, secrets).filter(ClusterPlan::complete);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -36,7 +38,8 @@ final class ApplyClientServices implements DeploymentStep {
                     + cluster.plan().name()
                     + "': the namespace for external names is missing",
                 without.values().stream().distinct().toList(),
-                "create the namespace, or name another namespace in externalNames(...)"));
+                "create the namespace, or name another namespace in "
+                    + Option.EXTERNAL_NAMES.with(Options.ANY)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.ShortList;
@@ -225,7 +226,9 @@ final class UpdateTopics implements DeploymentStep {
           "partitions",
           "all brokers are ready, but partitions have no leader: "
               + ShortList.of(partitions, MAX_NAMES)
-              + "\n  fix: start the brokers that had the last replicas in sync, with the same volumes. Don't restore a snapshot: the other replicas would discard all later records. If records that only those replicas have may be lost, call recoverPartitions() of the deployment, which runs an unclean leader election");
+              + "\n  fix: start the brokers that had the last replicas in sync, with the same volumes. Don't restore a snapshot: the other replicas would discard all later records. If records that only those replicas have may be lost, run "
+              + Operation.RECOVER
+              + ", which runs an unclean leader election");
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.internal.version.Version;
@@ -134,7 +135,7 @@ final class KeptOptions {
                     "A takeover can't lower the replication factor to "
                         + topic.replicas().getAsInt()
                         + ". Partitions of this topic may have more replicas.",
-                    "remove replicas(...) from the topic, and set it after finish()")
+                    "remove " + Option.REPLICAS + " from the topic, and set it after finish()")
                 .toString());
       }
     }

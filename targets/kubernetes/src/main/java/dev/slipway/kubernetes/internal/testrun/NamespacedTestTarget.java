@@ -8,6 +8,7 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -60,7 +61,7 @@ public final class NamespacedTestTarget implements TestTarget {
         LOG.warn(
             "The namespaces of this test run can't be marked as used, so other runs delete them if this lasts for {} hours: {}",
             NamespaceUse.MAX_IDLE.toHours(),
-            e.getMessage());
+            ApiServerError.message(e));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.write.Retentions;
@@ -166,7 +167,8 @@ public final class HandChanges {
 
   /** Returns the call of the target that undoes the manual changes of a part of Kafka. */
   public static String option(Subject subject) {
-    return "undoManualChanges(\"" + PrintableText.escaped(UndoneChanges.nameOf(subject)) + "\")";
+    return Operation.UNDO_MANUAL_CHANGES.naming(
+        List.of(PrintableText.escaped(UndoneChanges.nameOf(subject))));
   }
 
   private boolean report(Delta change, String place, String value, String finding, String fix) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
@@ -63,7 +64,9 @@ record Refusals(WriteScope scope) {
             + "the call has stopped before changes that its caller has not accepted; completed steps remain"
             + ShortList.lines("\n  - ", effects.stream().map(Refusals::text).toList(), MAX_EFFECTS)
             + "\n  The comparison did not list them with these values. The cluster may have changed since then, or this part may have been unreadable."
-            + "\n  fix: review the result of diff(...). To keep a present value, add it to the specification. To make these changes, repeat the call with the new approval or the accepted risks");
+            + "\n  fix: review the result of "
+            + Operation.DIFF
+            + ". To keep a present value, add it to the specification. To make these changes, repeat the call with the new approval or the accepted risks");
   }
 
   private static String text(Effect effect) {

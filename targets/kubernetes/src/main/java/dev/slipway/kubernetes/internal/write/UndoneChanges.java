@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
@@ -31,7 +32,8 @@ public record UndoneChanges(Set<String> topics, Set<String> users, boolean broke
         allUsers.add(name.substring(USER.length()).replaceFirst("^User:", ""));
       } else if (!name.equals(BROKERS)) {
         throw new IllegalArgumentException(
-            "undoManualChanges(...): '"
+            Operation.UNDO_MANUAL_CHANGES
+                + ": '"
                 + PrintableText.of(name)
                 + "' (expected: topic/NAME, user/NAME or brokers)"
                 + "\n  fix: pass each topic and user on its own, with its whole name, such as topic/orders");

@@ -38,6 +38,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -107,7 +108,7 @@ class DeletionTest {
   @Test
   void continuesInterruptedDeletion() throws Exception {
     ClusterPlan plan = deploy("cut");
-    Future<?> first = threads.submit(() -> deletion(plan, true).run());
+    Future<?> first = threads.submit(() -> deletion(plan, true).run(Optional.empty()));
     awaitRemainingSteps(
         "cut",
         "stop cut-broker; stop cut-zookeeper; discard volumes; remove objects; remove namespaces");
@@ -121,7 +122,7 @@ class DeletionTest {
     assertThat(messages).doesNotContain("the cluster and its volumes are deleted");
 
     createAbandonedLease("cut", "stop cut-zookeeper; discard volumes");
-    Future<?> second = threads.submit(() -> deletion(plan, true).run());
+    Future<?> second = threads.submit(() -> deletion(plan, true).run(Optional.empty()));
     awaitRemainingSteps(
         "cut", "stop cut-zookeeper; discard volumes; remove objects; remove namespaces");
     ApiServerExtension.finishDeletion(statefulSet("cut-zookeeper"));
@@ -146,14 +147,14 @@ class DeletionTest {
         .isNotNull();
     assertThat(titles(deletion(plan, true))).isEmpty();
     // A namespace that is being deleted accepts no new Lease.
-    deletion(plan, true).run();
+    deletion(plan, true).run(Optional.empty());
   }
 
   @Test
   void keepsVolumesWithTheirNamespace() throws Exception {
     ClusterPlan plan = deploy("kept");
 
-    Future<?> deletion = threads.submit(() -> deletion(plan, false).run());
+    Future<?> deletion = threads.submit(() -> deletion(plan, false).run(Optional.empty()));
     awaitRemainingSteps("kept", "stop kept-broker; stop kept-zookeeper; remove objects");
     ApiServerExtension.finishDeletion(statefulSet("kept-broker"));
     awaitRemainingSteps("kept", "stop kept-zookeeper; remove objects");
@@ -205,7 +206,7 @@ class DeletionTest {
     assertThat(deletion(plan, true).changes().toChanges().explain())
         .endsWith(reason)
         .doesNotContain("remove Namespace");
-    deletion(plan, true).run();
+    deletion(plan, true).run(Optional.empty());
 
     assertThat(messages)
         .endsWith(reason, "the cluster is deleted; namespaces that contain other objects are kept");
@@ -222,7 +223,7 @@ class DeletionTest {
   @Test
   void stopsAfterLosingLeaseUnlessNamespaceIsDeleted() throws Exception {
     ClusterPlan plan = deploy("lost");
-    Future<?> first = threads.submit(() -> deletion(plan, true).run());
+    Future<?> first = threads.submit(() -> deletion(plan, true).run(Optional.empty()));
     awaitRemainingSteps(
         "lost",
         "stop lost-broker; stop lost-zookeeper; discard volumes; remove objects;"
@@ -237,7 +238,7 @@ class DeletionTest {
         .hasMessageContaining("lost");
     assertThat(statefulSet("lost-zookeeper").get().getMetadata().getDeletionTimestamp()).isNull();
 
-    Future<?> second = threads.submit(() -> deletion(plan, true).run());
+    Future<?> second = threads.submit(() -> deletion(plan, true).run(Optional.empty()));
     awaitRemainingSteps(
         "lost", "stop lost-zookeeper; discard volumes; remove objects; remove namespaces");
     API.client().namespaces().withName("lost").delete();
@@ -271,7 +272,7 @@ class DeletionTest {
                 .build())
         .create();
 
-    deletion(plan, false).run();
+    deletion(plan, false).run(Optional.empty());
 
     assertThat(statefulSet("same-broker").require().isMarkedForDeletion()).isFalse();
   }
@@ -303,7 +304,7 @@ class DeletionTest {
   void reportsObjectsNotDeletedInTime() {
     ClusterPlan plan = deploy("slow");
 
-    assertThatThrownBy(() -> deletion(plan, false, Duration.ofSeconds(1)).run())
+    assertThatThrownBy(() -> deletion(plan, false, Duration.ofSeconds(1)).run(Optional.empty()))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.TIMED_OUT))
         .hasMessageContainingAll("StatefulSet slow-broker", "1 s");

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
@@ -185,7 +186,9 @@ final class ListenerReader {
         listener
             .get("authentication", "type")
             .omit(
-                "the users belong to the first provider or CA, so this one has none; add issuer(...) to its users");
+                "the users belong to the first provider or CA, so this one has none; add "
+                    + Option.ISSUER
+                    + " to its users");
       }
       read.add(built);
     });

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.network.NetworkPeers;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
@@ -36,7 +37,8 @@ record PeerReader(String namespace) {
         listener
             .get("type")
             .omit(
-                "the listener has no peers of its own, so it gets those of the listener client; add its peers to networkPolicies(...)");
+                "the listener has no peers of its own, so it gets those of the listener client; add its peers to "
+                    + Option.NETWORK_POLICIES);
       }
     });
     return Optional.of(policies.build())

@@ -1,0 +1,111 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import dev.slipway.core.internal.text.Quantities;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeDigest;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
+import dev.slipway.kubernetes.internal.session.SkippedEntities;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The topics that a deletion would remove from Kafka or from the specification.
+ *
+ * @param state the uid of the cluster's state
+ * @param found the partitions of each of these topics; none if it is only specified
+ * @param unknown the other names that the caller has given
+ */
+public record TopicDeletionReview(
+    ClusterRef cluster,
+    String state,
+    SortedMap<String, List<PartitionReplicas>> found,
+    List<String> unknown) {
+
+  /** Reads the topics of these names. It refuses what their deletion would refuse. */
+  public static TopicDeletionReview read(TargetContext target, Set<String> topics) {
+    ClusterRef cluster = target.cluster();
+    ClusterState state = cluster.state(target.client()).orElseThrow(cluster::notFound);
+    StateReader reader = new StateReader(target);
+    ClusterSpec spec = reader.spec(state);
+    new TopicDeletion(topics).requirePossible(spec);
+    SortedMap<String, List<PartitionReplicas>> found = new TreeMap<>();
+    spec.kafka().topics().stream().map(TopicSpec::name).forEach(name -> found.put(name, List.of()));
+    try (KubernetesAccess access = new KubernetesAccess(target, reader.plan(state, spec));
+        ClusterAdmin admin = access.admin()) {
+      found.putAll(
+          admin.replicas().partitions().stream()
+              .collect(Collectors.groupingBy(PartitionReplicas::topic)));
+    }
+    found.keySet().retainAll(topics);
+    return new TopicDeletionReview(
+        cluster,
+        state.object().getMetadata().getUid(),
+        found,
+        topics.stream().filter(name -> !found.containsKey(name)).toList());
+  }
+
+  /** Returns the topics to delete, if their changes have this approval. */
+  public Set<String> approvedBy(String approval) {
+    if (!found.isEmpty()) {
+      Approvals.requireSame(cluster.name(), approval, changes());
+    }
+    return found.keySet();
+  }
+
+  /** Returns the deletions. Their approval stands for the names, whatever records are added. */
+  public ChangeSet changes() {
+    List<Problem> warnings =
+        unknown.stream()
+            .map(name ->
+                SkippedEntities.topic(
+                    name,
+                    "Neither Kafka nor the specification has this topic.",
+                    "correct the name, unless the topic is deleted already"))
+            .toList();
+    if (found.isEmpty()) {
+      return ChangeSet.NONE.withWarnings(warnings);
+    }
+    List<ChangeItem> removals =
+        found.entrySet().stream().map(TopicDeletionReview::removal).toList();
+    List<ChangeStep> steps = List.of(new ChangeStep(Step.Kind.DELETE_TOPICS, "", removals));
+    return ChangeSet.of(steps, List.of(ChangeRisk.ofChanges(RiskCode.DELETED_TOPICS, removals)))
+        .withApproval(ChangeDigest.of(Stream.of(state), steps))
+        .withWarnings(warnings);
+  }
+
+  private static ChangeItem removal(Map.Entry<String, List<PartitionReplicas>> topic) {
+    List<PartitionReplicas> partitions = topic.getValue();
+    long bytes = partitions.stream().mapToLong(PartitionReplicas::bytes).sum();
+    return ChangeItem.of(
+        Action.REMOVE,
+        ChangeSubject.topic(topic.getKey()),
+        ChangeReason.DESCRIBED.of(
+            partitions.isEmpty()
+                ? "it is only in the specification"
+                : Quantities.count(partitions.size(), "partition")
+                    // A partition without a size may be offline instead of empty.
+                    + (bytes == 0 ? "" : " with " + Quantities.bytes(bytes))));
+  }
+}
