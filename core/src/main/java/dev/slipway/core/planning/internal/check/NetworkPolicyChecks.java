@@ -113,7 +113,7 @@ final class NetworkPolicyChecks {
                 SCRAPERS + ".listener",
                 name,
                 "A scraper can't have a listener, since it connects only to the metrics ports.",
-                "remove " + Option.LISTENER + " from the scraper, or use " + Option.CLIENT));
+                "remove the listener from the scraper, or use " + Option.CLIENT));
     Optional<MonitoringSpec> measured =
         inputs
             .monitoring()

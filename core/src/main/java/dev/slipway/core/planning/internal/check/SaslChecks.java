@@ -55,7 +55,7 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
           sasl.mechanisms().isEmpty()
               ? "No SASL mechanism is set."
               : "A SASL mechanism is listed twice.",
-          "call " + Option.MECHANISM + " once for each mechanism that clients use");
+          "add each mechanism that clients use once, with " + Option.MECHANISM);
     } else if (sasl.interBrokerUser().isPresent()
         && !sasl.mechanisms().contains(sasl.interBrokerMechanism())) {
       reject(
