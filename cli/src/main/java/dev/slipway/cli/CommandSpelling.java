@@ -40,6 +40,7 @@ final class CommandSpelling {
       case ACCEPT_RETENTION_LOSS -> RestoreCommand.RETENTION;
       case BACKUP -> command(ofCluster("backup", "FOLDER"));
       case CHECK_EXPOSURES -> command(ofFile("diff", DiffCommand.EXPOSURES));
+      case CHOOSE_CLUSTER -> ImportCommand.CLUSTER;
       case CLUSTER_DOMAIN -> TargetFlags.DOMAIN;
       case CLUSTER_ID -> RenderCommand.CLUSTER_ID;
       case COMPLETE_UPDATES ->
@@ -63,11 +64,13 @@ final class CommandSpelling {
       case HOLD_BEFORE_FINALIZING -> TargetFlags.HOLD;
       case IMPORT -> command("slipway import PATH");
       case KEEP_OLD_LISTENERS -> TargetFlags.KEEP;
+      case LIST -> command(line(List.of("list")));
       case PLUG_INS -> PlugIns.FLAG;
       case READY_WITHIN -> TargetFlags.READY;
       case REBALANCE -> command(ofCluster("rebalance"));
       case RECOVER -> command(ofCluster("recover"));
       case RENEW_CERTIFICATES -> command(ofCluster("maintain", MaintainCommand.RENEW));
+      case SHOW_SECRETS -> command(ofCluster("get", GetCommand.SECRETS));
       case STATUS -> command(ofCluster("status"));
       case UNDO_MANUAL_CHANGES ->
           names.isEmpty()

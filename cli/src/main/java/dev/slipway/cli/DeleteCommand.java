@@ -33,6 +33,14 @@ final class DeleteCommand implements Subcommand {
         consent.to(cluster.deletion()).ifPresent(cluster::deleteApproved);
       }
       call.streams().out().println("Cluster " + connection.name() + " is deleted.");
+      if (!call.has(VOLUMES)) {
+        call.streams()
+            .out()
+            .println(
+                "Any volumes stay, as PersistentVolumeClaims with the label slipway.dev/cluster="
+                    + connection.name()
+                    + ".");
+      }
       return ExitCode.SUCCESS;
     }
   }

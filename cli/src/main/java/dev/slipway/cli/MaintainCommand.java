@@ -33,13 +33,18 @@ final class MaintainCommand implements Subcommand {
           call.streams()
               .err()
               .println(
-                  "Renewed the certificates of "
+                  "Renewed the certificates of these listeners: "
                       + String.join(", ", cluster.renewCertificates().keySet())
                       + ".");
         }
       }
       Changes changes = connection.target().maintain(connection.name(), connection.namespace());
-      Results.print(call, changes);
+      if (!call.has(RENEW)
+          || ExitCode.of(changes) != ExitCode.SUCCESS
+          || !changes.warnings().isEmpty()
+          || call.format().equals(Results.JSON)) {
+        Results.print(call, changes);
+      }
       ExitCode code =
           Collections.max(
               List.of(ExitCode.of(changes), call.has(RENEW) ? ExitCode.CHANGES : ExitCode.SUCCESS));

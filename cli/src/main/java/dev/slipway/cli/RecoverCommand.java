@@ -1,6 +1,5 @@
 package dev.slipway.cli;
 
-import dev.slipway.core.advice.Operation;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -33,10 +32,7 @@ final class RecoverCommand implements Subcommand {
                   .to(cluster.recovery())
                   .map(cluster::recoverPartitionsApproved)
                   .map(elected -> "Partitions with a new leader: " + elected.size() + ".")
-                  .orElseGet(() ->
-                      "No offline partition has a usable replica. "
-                          + Operation.DIAGNOSE
-                          + " names lost data."));
+                  .orElse("Each partition has a leader."));
       return ExitCode.SUCCESS;
     }
   }

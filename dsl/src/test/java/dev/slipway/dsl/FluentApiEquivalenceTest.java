@@ -23,6 +23,7 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
@@ -264,6 +265,10 @@ class FluentApiEquivalenceTest {
                 "inExistingNamespaces(String, String)",
                 spec -> spec.inExistingNamespaces("a", "b"),
                 spec -> spec.namespaces(NamespacesSpec.existing("a", "b"))),
+            withAndWithoutMesh(
+                "patch(String, String, PatchOperation[])",
+                spec -> spec.patch("Service", "a", PatchOperation.remove("/b")),
+                spec -> spec.patch("Service", "a", PatchOperation.remove("/b"))),
             withAndWithoutMesh(
                 "label(String, String)",
                 spec -> spec.label("a", "1").label("b", "2"),

@@ -91,8 +91,7 @@ class SpecJsonTest {
                   "mesh": {"kind": "linkerd"}}}
                 """))
         .hasMessage(
-            "line 4, $.spec.mesh.kind: \"linkerd\" (expected: one of istio, osm; a mesh comes with an"
-                + " artifact dev.slipway:slipway-mesh-…)");
+            "line 4, $.spec.mesh.kind: \"linkerd\" (expected: one of istio, osm; other meshes need an artifact such as \"dev.slipway:slipway-mesh-istio\")");
     assertThatThrownBy(() ->
             json.read(
                 """

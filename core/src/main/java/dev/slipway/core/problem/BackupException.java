@@ -25,4 +25,10 @@ public final class BackupException extends ProvisioningException {
   public FailureCode code() {
     return FailureCode.BACKUP_FAILED;
   }
+
+  /** Checks whether the cause is temporary, such as brokers that don't respond. */
+  @Override
+  public boolean isRetryable() {
+    return getCause() instanceof ProvisioningException cause && cause.isRetryable();
+  }
 }

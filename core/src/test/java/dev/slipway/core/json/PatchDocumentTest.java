@@ -193,6 +193,6 @@ class PatchDocumentTest {
     assertThat(Planner.problems(json.read(hidden), KubernetesFacts.builder().build()))
         .filteredOn(problem -> problem.code() == ProblemCode.VALUE_MASKED)
         .extracting(Problem::place)
-        .containsExactly("patches[0]");
+        .containsExactly("patches[0].operations[3]");
   }
 }

@@ -3,11 +3,16 @@ package dev.slipway.backup;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.restore.RestoreAdmission;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.problem.BackupException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.verify.KafkaClients;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,6 +21,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -114,10 +120,26 @@ final class BackupClientFactory {
         .orElseGet(() -> KafkaClients.making(real));
   }
 
-  /** Returns the message of a failure, which says so if this thread was interrupted. */
-  static String reason(RuntimeException failure) {
-    return KafkaErrors.root(failure) instanceof InterruptedException
-        ? "the thread was interrupted; repeat the call to continue"
-        : String.valueOf(failure.getMessage());
+  /** Returns the exception for a failure. It is retryable after an interruption or an outage. */
+  static BackupException failure(String cluster, RuntimeException cause) {
+    String prefix = "Cluster '" + cluster + "': ";
+    Throwable root = KafkaErrors.root(cause);
+    if (root instanceof InterruptedException) {
+      return temporary(
+          FailureCode.INTERRUPTED,
+          prefix + "the thread was interrupted; repeat the call to continue",
+          cause);
+    }
+    if (cause instanceof BrokersUnavailableException || cause instanceof RetriableException) {
+      return temporary(
+          FailureCode.TIMED_OUT,
+          prefix + cause.getMessage() + "\n  fix: repeat the call when the brokers are ready",
+          cause);
+    }
+    return new BackupException(prefix + cause.getMessage(), cause);
+  }
+
+  private static BackupException temporary(FailureCode code, String message, Throwable cause) {
+    return new BackupException(message, new NotReadyException(code, message, List.of(), cause));
   }
 }

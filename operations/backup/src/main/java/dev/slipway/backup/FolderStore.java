@@ -1,6 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.problem.BackupException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -13,14 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A store for a backup in a directory, which is created with the first file. A file gets its final
- * name when it is complete and written to the disk.
+ * A store for a backup in a directory, which is created with the first file, for its owner alone. A
+ * file gets its final name when it is complete and written to the disk.
  *
  * <p>The files of a backup are uncompressed. {@code moment.json} is the snapshot of topics,
  * offsets, ACLs and settings. Each file {@code records-*.bin} has records of many partitions, and
@@ -44,7 +46,7 @@ public record FolderStore(Path folder) implements BackupStore {
    */
   @Override
   public Closeable lock() throws IOException {
-    Path real = Files.createDirectories(folder).toRealPath();
+    Path real = create().toRealPath();
     // This check comes before the file is opened, because a process loses its lock when it closes
     // any other channel of the file.
     if (!WRITTEN_HERE.add(real)) {
@@ -65,6 +67,28 @@ public record FolderStore(Path folder) implements BackupStore {
     }
   }
 
+  /** Creates a missing directory, which only its owner may read, since it gets all records. */
+  private Path create() throws IOException {
+    requireNoFile();
+    if (Files.isDirectory(folder) || !hasPermissions()) {
+      return Files.createDirectories(folder);
+    }
+    Files.createDirectories(folder.toAbsolutePath().resolve("..").normalize());
+    return Files.createDirectories(
+        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+  }
+
+  private void requireNoFile() {
+    if (Files.isRegularFile(folder)) {
+      throw new BackupException(
+          folder + " is a file, but a backup is a directory\n  fix: pass a directory");
+    }
+  }
+
+  private boolean hasPermissions() {
+    return folder.getFileSystem().supportedFileAttributeViews().contains("posix");
+  }
+
   private static FileChannel openAndLock(Path path) throws IOException {
     FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
@@ -83,6 +107,7 @@ public record FolderStore(Path folder) implements BackupStore {
     if (Files.notExists(folder)) {
       return Set.of();
     }
+    requireNoFile();
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .map(file -> file.getFileName().toString())
@@ -93,8 +118,7 @@ public record FolderStore(Path folder) implements BackupStore {
 
   @Override
   public void write(String name, Content content) throws IOException {
-    Files.createDirectories(folder);
-    Path unfinished = folder.resolve(name + UNFINISHED);
+    Path unfinished = create().resolve(name + UNFINISHED);
     try (FileOutputStream file = new FileOutputStream(unfinished.toFile());
         OutputStream out = new BufferedOutputStream(file, BUFFER)) {
       content.writeTo(out);
@@ -114,7 +138,7 @@ public record FolderStore(Path folder) implements BackupStore {
    * operating systems can't open a directory for this.
    */
   private void syncNames() throws IOException {
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+    if (hasPermissions()) {
       try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
         names.force(true);
       }

@@ -61,7 +61,7 @@ final class KafkaBackup implements Backup {
         | KafkaException
         | RequestRefusedException
         | BrokersUnavailableException e) {
-      throw new BackupException("Cluster '" + cluster + "': " + BackupClientFactory.reason(e), e);
+      throw BackupClientFactory.failure(cluster, e);
     }
   }
 

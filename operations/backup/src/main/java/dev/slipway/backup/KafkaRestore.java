@@ -121,7 +121,7 @@ final class KafkaRestore implements ExtendedRestore {
         | KafkaException
         | RequestRefusedException
         | BrokersUnavailableException e) {
-      throw new BackupException("Cluster '" + cluster + "': " + BackupClientFactory.reason(e), e);
+      throw BackupClientFactory.failure(cluster, e);
     }
   }
 

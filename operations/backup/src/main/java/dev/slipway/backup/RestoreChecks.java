@@ -1,6 +1,8 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Topic;
+import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.BackupException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +44,10 @@ record RestoreChecks(ClusterSnapshot snapshot) {
     }
     if (!own.isEmpty()) {
       throw new BackupException(
-          "a restore needs empty topics, but the cluster already has records, by topic "
-              + own
-              + "; nothing was changed\n  fix: restore into a new cluster. If you accept the loss of their records, you can delete these topics instead");
+          "a restore needs empty topics, but the cluster already has records in "
+              + ShortList.of(List.copyOf(own.keySet()), 10)
+              + "; nothing was changed\n  fix: restore into a new cluster. If you accept the loss of their records, you can delete these topics instead, with "
+              + Operation.DELETE_TOPICS);
     }
   }
 

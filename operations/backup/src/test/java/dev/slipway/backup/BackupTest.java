@@ -210,8 +210,7 @@ class BackupTest {
       assertThatThrownBy(() -> restored.restore().from(folder))
           .isInstanceOf(BackupException.class)
           .hasMessageContaining(
-              "the cluster already has records, by topic {orders=3, pictures=90};"
-                  + " nothing was changed");
+              "the cluster already has records in orders, pictures;" + " nothing was changed");
       Clients.write(restored.bootstrapServers(), "pictures", "more");
       assertThat(restored.restore().differencesTo(store))
           .singleElement()

@@ -7,8 +7,12 @@ import dev.slipway.core.backup.BackupStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FolderStoreTest {
@@ -47,5 +51,24 @@ class FolderStoreTest {
 
     store.lock().close();
     assertThat(store.names()).isEmpty();
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It has no POSIX permissions.")
+  void createsFolderForItsOwner() throws IOException {
+    Path created = folder.resolve("backups/monday");
+
+    new FolderStore(created).lock().close();
+
+    assertThat(Files.getPosixFilePermissions(created))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void refusesFile() throws IOException {
+    BackupStore store = new FolderStore(Files.createFile(folder.resolve("file")));
+
+    assertThatThrownBy(store::lock).hasMessageContaining("fix: pass a directory");
+    assertThatThrownBy(store::names).hasMessageContaining("fix: pass a directory");
   }
 }

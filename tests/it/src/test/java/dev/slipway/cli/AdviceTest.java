@@ -134,7 +134,8 @@ class AdviceTest {
     }
     for (String line : advice.replace("`", "").split(" \\| ", -1)) {
       assertThat(line)
-          .matches("slipway (import PATH|\\S+ (orders .*-n shop|a.yaml.*|-) --context production)");
+          .matches(
+              "slipway (import PATH|list --context production|\\S+ (orders .*-n shop|a.yaml.*|-) --context production)");
       assertThat(
               parser()
                   .parseArgs(line.substring("slipway ".length()).split(" ", -1))

@@ -70,7 +70,11 @@ class OperationsSimulationTest {
 
     String shown = run(1, ofCluster("delete-topics") + " orders adit");
     assertThat(shown)
-        .contains("- Topic orders: 3 partitions", "[adit]", "not accepted: deletes-data");
+        .contains(
+            "- Topic orders: 3 partitions",
+            "[adit]",
+            "a similar one is audit",
+            "not accepted: deletes-data");
     assertThat(run(1, ofCluster("delete-topics") + " orders audit" + approval(shown)))
         .contains("NOT_APPROVED");
     assertThat(simulation.kafka.topics).containsKeys("orders", "audit");
@@ -139,6 +143,36 @@ class OperationsSimulationTest {
     simulation.settle();
     assertThat(topic("orders").partitions)
         .allMatch(partition -> partition.leader >= 0 && partition.records().size() == 1);
+  }
+
+  @Test
+  void failsIfNothingCanBeElected() {
+    target
+        .deploy(
+            Layout.DEDICATED
+                .spec(simulation.namespace)
+                .editTopic(
+                    "single",
+                    topic -> topic.partitions(3).replicas(1).setting("min.insync.replicas", "1")))
+        .close();
+    stop("shop-broker-2");
+    assertThat(run(3, ofCluster("recover"))).contains("no other replica can be elected: single-");
+
+    stop("shop-broker-1");
+    stop("shop-broker-0");
+    assertThat(List.of(ofCluster("recover"), ofCluster("delete-topics") + " orders"))
+        .allSatisfy(
+            line -> assertThat(run(3, line)).contains("no broker runs; nothing was changed"));
+  }
+
+  private void stop(String pod) {
+    simulation.change(
+        pod + " stops",
+        () -> {
+          simulation.kubernetes.pending.add(pod);
+          simulation.kubernetes.removePod(pod);
+        });
+    simulation.settle();
   }
 
   @Test

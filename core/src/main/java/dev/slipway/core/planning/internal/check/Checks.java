@@ -74,7 +74,7 @@ public final class Checks {
               "This copy of a cluster differs from the original ("
                   + PrintableText.escaped(omission)
                   + ").",
-              "if a test depends on the difference, add the missing part to the specification"));
+              "if you depend on the difference, add the missing part to the specification"));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.model.PatchOperation;
@@ -9,6 +10,7 @@ import dev.slipway.core.model.Secrets;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
+import java.util.List;
 import java.util.Map;
 
 /** Checks for masked secrets, which would be deployed as if they were the real values. */
@@ -51,9 +53,12 @@ public final class MaskedSecretChecks {
         .forEach(
             topic -> checks.checkSettings("kafka.topics[" + topic.name() + "]", topic.settings()));
     for (int i = 0; i < inputs.spec().patches().size(); i++) {
-      for (PatchOperation operation : inputs.spec().patches().get(i).operations()) {
+      List<PatchOperation> operations = inputs.spec().patches().get(i).operations();
+      for (int j = 0; j < operations.size(); j++) {
         checks.check(
-            "patches[" + i + "]", String.valueOf(operation.value().orElse("")), Option.PATCH);
+            "patches[%d].operations[%d]".formatted(i, j),
+            String.valueOf(operations.get(j).value().orElse("")),
+            Option.PATCH);
       }
     }
   }
@@ -90,7 +95,11 @@ public final class MaskedSecretChecks {
           value,
           "The value is only the placeholder of a secret. The specification was read"
               + " from a source that masks secrets.",
-          "set the real value with " + option);
+          "set the real value with "
+              + option
+              + "; for a deployed cluster, "
+              + Operation.SHOW_SECRETS
+              + " has it");
     }
   }
 }

@@ -135,7 +135,9 @@ public final class RestartSelection {
         FailureCode.UNSUPPORTED_CHANGE,
         prefix(plan) + "no node can restart while the objects of the nodes are incomplete",
         findings.stream().distinct().toList(),
-        "restore these objects. A deployment of the stored specification restores those of Slipway, and starts stopped nodes");
+        "restore these objects. "
+            + Operation.DEPLOY
+            + " with the stored specification restores those of Slipway, and starts stopped nodes");
   }
 
   /** Returns the ConfigMaps and Secrets without which the pods of a StatefulSet can't start. */

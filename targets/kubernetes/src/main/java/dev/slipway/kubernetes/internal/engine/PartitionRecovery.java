@@ -71,19 +71,21 @@ public final class PartitionRecovery {
 
   /** Returns the elections that {@link #run} would make, without making them. */
   public static ChangeSet changes(TargetContext target, ClusterPlan plan) {
+    RunningBrokers.requireAny(target, plan);
     return withElection(
         target,
         plan,
         (election, admin) -> {
           if (election.names().isEmpty()) {
             election.requireComplete();
+            election.requireNoneOffline();
           }
           return election.changes();
         });
   }
 
   private static List<String> elect(
-      UncleanElection election, ClusterAdmin admin, ProgressTracker tracker) {
+      PlannedElection election, ClusterAdmin admin, ProgressTracker tracker) {
     admin.replicas().electUnclean(election.choice().leaders());
     List<String> names = election.names();
     tracker.report(
@@ -99,7 +101,7 @@ public final class PartitionRecovery {
 
   /** Reads the replicas of the offline partitions, and passes their election to some work. */
   private static <T> T withElection(
-      TargetContext target, ClusterPlan plan, BiFunction<UncleanElection, ClusterAdmin, T> work) {
+      TargetContext target, ClusterPlan plan, BiFunction<PlannedElection, ClusterAdmin, T> work) {
     try (KubernetesAccess access = new KubernetesAccess(target, plan);
         PodWatch watch = PodWatch.ofPods(target.client(), plan.name(), PodNames.namespaces(plan));
         ClusterAdmin admin = access.admin()) {
@@ -107,16 +109,16 @@ public final class PartitionRecovery {
           new NodeDiagnosis(target.client(), plan, access, watch).emptyBrokers().waiting();
       Set<Integer> withData = withData(target, plan, watch);
       withData.removeAll(waiting.keySet());
+      List<PartitionReplicas> offline = admin.replicas().leaderless();
       List<PartitionReplicas> partitions =
-          admin.replicas().leaderless().stream()
-              .filter(partition -> partition.brokers().size() > 1)
-              .toList();
+          offline.stream().filter(partition -> partition.brokers().size() > 1).toList();
       Map<Integer, String> errors = new HashMap<>();
       Map<Integer, Map<PartitionReplicas, LogEnd>> ends =
           readEnds(partitions, withData, access, errors);
       return work.apply(
-          new UncleanElection(
+          new PlannedElection(
               target.cluster(),
+              offline,
               LeaderChoice.of(partitions, withData, waiting, ends),
               ends,
               errors,

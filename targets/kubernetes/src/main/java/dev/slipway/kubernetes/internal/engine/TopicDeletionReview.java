@@ -3,9 +3,11 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.settings.NameSuggestion;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -35,13 +37,13 @@ import java.util.stream.Stream;
  *
  * @param state the uid of the cluster's state
  * @param found the partitions of each of these topics; none if it is only specified
- * @param unknown the other names that the caller has given
+ * @param warnings a warning for each other name that the caller has given
  */
 public record TopicDeletionReview(
     ClusterRef cluster,
     String state,
     SortedMap<String, List<PartitionReplicas>> found,
-    List<String> unknown) {
+    List<Problem> warnings) {
 
   /** Reads the topics of these names. It refuses what their deletion would refuse. */
   public static TopicDeletionReview read(TargetContext target, Set<String> topics) {
@@ -50,20 +52,31 @@ public record TopicDeletionReview(
     StateReader reader = new StateReader(target);
     ClusterSpec spec = reader.spec(state);
     new TopicDeletion(topics).requirePossible(spec);
+    ClusterPlan plan = reader.plan(state, spec);
+    RunningBrokers.requireAny(target, plan);
     SortedMap<String, List<PartitionReplicas>> found = new TreeMap<>();
     spec.kafka().topics().stream().map(TopicSpec::name).forEach(name -> found.put(name, List.of()));
-    try (KubernetesAccess access = new KubernetesAccess(target, reader.plan(state, spec));
+    try (KubernetesAccess access = new KubernetesAccess(target, plan);
         ClusterAdmin admin = access.admin()) {
       found.putAll(
           admin.replicas().partitions().stream()
               .collect(Collectors.groupingBy(PartitionReplicas::topic)));
     }
+    NameSuggestion similar = new NameSuggestion(found.keySet());
     found.keySet().retainAll(topics);
     return new TopicDeletionReview(
         cluster,
         state.object().getMetadata().getUid(),
         found,
-        topics.stream().filter(name -> !found.containsKey(name)).toList());
+        topics.stream()
+            .filter(name -> !found.containsKey(name))
+            .map(name ->
+                SkippedEntities.topic(
+                    name,
+                    "Neither Kafka nor the specification has this topic.",
+                    "correct the name, unless the topic is deleted already"
+                        + similar.to(name).map(other -> "; a similar one is " + other).orElse("")))
+            .toList());
   }
 
   /** Returns the topics to delete, if their changes have this approval. */
@@ -76,14 +89,6 @@ public record TopicDeletionReview(
 
   /** Returns the deletions. Their approval stands for the names, whatever records are added. */
   public ChangeSet changes() {
-    List<Problem> warnings =
-        unknown.stream()
-            .map(name ->
-                SkippedEntities.topic(
-                    name,
-                    "Neither Kafka nor the specification has this topic.",
-                    "correct the name, unless the topic is deleted already"))
-            .toList();
     if (found.isEmpty()) {
       return ChangeSet.NONE.withWarnings(warnings);
     }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
@@ -48,7 +49,9 @@ public record ClusterRef(String name, String namespace) {
             + namespace
             + ". The ConfigMap "
             + OwnerObject.name(name)
-            + ", which every deployed cluster has, is missing\n  fix: deploy the cluster; if it runs in another namespace, pass the namespace of its brokers");
+            + ", which every deployed cluster has, is missing\n  fix: if it runs in another namespace, pass the namespace of its brokers, which "
+            + Operation.LIST
+            + " shows. Otherwise deploy the cluster");
   }
 
   /** Returns the beginning of a message about the cluster. */

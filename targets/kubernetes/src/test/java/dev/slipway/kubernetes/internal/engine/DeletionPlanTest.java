@@ -96,13 +96,14 @@ class DeletionPlanTest {
             Risks
               ! interrupts clients: all brokers stop
               ! deletes data: the brokers have no volumes, so all records are lost
+              ! deletes data: the nodes with the metadata have no volumes, so all topics are lost
 
             Kubernetes
               - Pod kafka/orders-broker-1
               - Pod zk/orders-zookeeper-0
               - StatefulSet zk/orders-zookeeper
 
-            Total: 0 to add, 0 to change, 3 to remove, 0 pods to restart, 2 risks.\
+            Total: 0 to add, 0 to change, 3 to remove, 0 pods to restart, 3 risks.\
             """);
     assertThat(deletionPlan.changes().toChanges().explain())
         .endsWith(

@@ -61,7 +61,7 @@ class StepRisksTest {
     ChangeStep step =
         new ChangeStep(
             kind,
-            "",
+            pod.replace("-0", ""),
             List.of(ChangeItem.of(Action.REMOVE, find(Pod.class, pod, running(zookeeper(1, 1))))));
 
     assertThat(StepRisks.ofDeletion(plan(zookeeper(1, 1)), List.of(step)))

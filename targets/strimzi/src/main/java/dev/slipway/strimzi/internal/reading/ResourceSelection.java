@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
+import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
@@ -57,7 +58,8 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
               Set.copyOf(names).size() == names.size()
                   ? "one Kafka resource; choose one of "
                       + ShortList.of(names, MAX_NAMES)
-                      + " by its name"
+                      + " by "
+                      + Operation.CHOOSE_CLUSTER
                   : "one Kafka resource of this name, but they are in "
                       + ShortList.of(found.stream().map(Field::line).toList(), MAX_NAMES)
                       + "; pass a list with one of these files, and the paths of its topics and users");
@@ -243,7 +245,11 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
           .filter(label -> label.is(names.get(1)))
           .findFirst()
           .orElseThrow()
-          .invalid("one cluster; choose one of " + ShortList.of(names, MAX_NAMES) + " by its name");
+          .invalid(
+              "one cluster; choose one of "
+                  + ShortList.of(names, MAX_NAMES)
+                  + " by "
+                  + Operation.CHOOSE_CLUSTER);
     }
     labels.stream().limit(1).forEach(ResourceSelection::requireText);
     String name = names.isEmpty() ? ClusterSpec.DEFAULT_NAME : names.get(0);

@@ -27,12 +27,14 @@ import java.util.stream.Stream;
 /**
  * The leaders that a recovery elects, and the reasons why other partitions get none.
  *
+ * @param offline all partitions without a leader
  * @param ends the ends of the logs that could be read, by broker
  * @param errors the reasons why the logs of other brokers couldn't be read
  * @param waiting the brokers that wait for each other, with the partitions that they lack
  */
-record UncleanElection(
+record PlannedElection(
     ClusterRef cluster,
+    List<PartitionReplicas> offline,
     LeaderChoice choice,
     Map<Integer, Map<PartitionReplicas, LogEnd>> ends,
     Map<Integer, String> errors,
@@ -70,6 +72,22 @@ record UncleanElection(
   /** Checks whether each partition with a usable replica gets a leader. */
   boolean isComplete() {
     return choice.undecided().isEmpty() && waiting.isEmpty();
+  }
+
+  /** Throws if a partition has no leader. Call it if none can be elected. */
+  void requireNoneOffline() {
+    if (!offline.isEmpty()) {
+      throw new NotReadyException(
+          FailureCode.NODES_NOT_READY,
+          cluster.prefix()
+              + "these partitions have no leader, and no other replica can be elected: "
+              + ShortList.of(
+                  offline.stream().map(PartitionReplicas::name).sorted().toList(), MAX_NAMES)
+              + "\n  fix: start the brokers that have their replicas. "
+              + Operation.DIAGNOSE
+              + " names lost volumes",
+          List.of());
+    }
   }
 
   /** Throws unless the election is complete. */
