@@ -79,6 +79,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <picocli.version>4.7.7</picocli.version>
     <zjsonpatch.version>0.6.4</zjsonpatch.version>
     <zookeeper.version>3.9.7</zookeeper.version>
 

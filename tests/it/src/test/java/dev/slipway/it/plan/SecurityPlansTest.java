@@ -99,10 +99,7 @@ class SecurityPlansTest {
                             .setting("super.users", "User:a"))
                     .secured()))
         .hasMessageContainingAll(
-            "mutual TLS for ZooKeeper",
-            "listener(name, authentication)",
-            "certificate(...)",
-            "user(...)");
+            "mutual TLS for ZooKeeper", "listener(...)", "certificate(...)", "user(...)");
   }
 
   @Test

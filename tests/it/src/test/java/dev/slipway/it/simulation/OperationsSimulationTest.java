@@ -45,7 +45,10 @@ class OperationsSimulationTest {
   void printsClusterAndHidesSecrets() {
     ClusterSpec spec =
         cluster(Layout.COMBINED.spec(simulation.namespace))
-            .kafka(kafka -> kafka.setting("ssl.keystore.password", "swordfish").pod(pod -> pod.claimAnnotation("example.com/tls-secret", "disks")))
+            .kafka(kafka ->
+                kafka
+                    .setting("ssl.keystore.password", "swordfish")
+                    .pod(pod -> pod.claimAnnotation("example.com/tls-secret", "disks")))
             .expose(nodePortPerBroker())
             .build();
     target.deploy(spec).close();
