@@ -78,7 +78,8 @@ class AllMistakesTest {
         """;
 
     assertThat(failure(document).mistakes())
-        .extracting(mistake -> mistake.place() + " " + mistake.expectation().split(", in place of ", -1)[0])
+        .extracting(
+            mistake -> mistake.place() + " " + mistake.expectation().split(", in place of ", -1)[0])
         .containsExactlyInAnyOrder(
             "$.spec.kraft quorum: {kind: kraft, controllers: …}",
             "$.spec.kraft.storage an object with kind: one of ephemeral, persistent",

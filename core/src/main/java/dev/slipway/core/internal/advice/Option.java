@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The options that messages name, and those whose property has another name than their method. A constant has the name of its method in the DSL, and the forms
- * that the option has in a document. Without a form, the property has the name of the method.
+ * The options that messages name, and those whose property has another name than their method. A
+ * constant has the name of its method in the DSL, and the forms that the option has in a document.
+ * Without a form, the property has the name of the method.
  */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Option implements Options {
