@@ -45,7 +45,8 @@ class ReleasedStatusApiServerTest {
 
     assertThat(target.status("shop", "labelled"))
         .usingRecursiveComparison()
-        .ignoringFields("nodes.reason")
+        // That release wrote none of the last four.
+        .ignoringFields("nodes.reason", "kafkaVersion", "addresses", "keptVolumes", "unfinished")
         .isEqualTo(ReleasedResultsTest.read("status-failed", ManagedClusterStatus.class));
   }
 

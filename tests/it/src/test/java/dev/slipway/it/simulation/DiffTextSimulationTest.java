@@ -138,7 +138,7 @@ class DiffTextSimulationTest {
             assertThat(text)
                 .contains(
                     "stays in Kafka with its records",
-                    "deleteTopics(...)",
+                    "deleteTopics(\"audit\")",
                     "Existing partitions stay",
                     "rebalance()"));
     target.deployApproved(next, changes.summary().approval()).close();
