@@ -183,8 +183,8 @@ record ManagedStatusReader(TargetContext target) {
             .map(NodePlan::name)
             .collect(Collectors.toCollection(TreeSet::new));
     return running.claims().stream()
-        .filter(
-            claim -> !claim.isMarkedForDeletion() && ClusterClaims.isOfNodes(plan.spec(), claim))
+        .filter(claim -> !claim.isMarkedForDeletion())
+        .filter(claim -> ClusterClaims.isOfNodes(plan.spec(), claim))
         .filter(claim -> !Ownership.isMonitoring(claim))
         .map(claim -> claim.getMetadata().getName())
         .filter(name -> used.stream().noneMatch(node -> name.endsWith("-" + node)))

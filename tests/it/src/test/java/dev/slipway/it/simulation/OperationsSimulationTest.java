@@ -11,6 +11,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -63,6 +65,9 @@ class OperationsSimulationTest {
     assertThat(CommandRun.of(target, hidden, List.of("apply", "-")).err())
         .contains("ssl.keystore.password", "placeholder");
     assertThat(SpecJson.create().read(run(0, ofCluster("get --show-secrets")))).isEqualTo(spec);
+
+    API.client().secrets().inNamespace(simulation.namespace).delete();
+    assertThat(run(0, ofCluster("status"))).contains("not compared: manual changes");
   }
 
   @Test
@@ -184,6 +189,26 @@ class OperationsSimulationTest {
             .editTopic("orders", topic -> topic.setting("retention.ms", "86400000"));
     target.deploy(cluster(spec).kafka(kafka -> kafka.brokers(4)).build()).close();
     target.deploy(spec).close();
+    PersistentVolumeClaim kept =
+        API.client()
+            .persistentVolumeClaims()
+            .inNamespace(simulation.namespace)
+            .withName("data-shop-broker-3")
+            .require();
+    API.client()
+        .resource(
+            new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(simulation.namespace)
+                .withName("scratch")
+                .withLabels(kept.getMetadata().getLabels())
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes(kept.getSpec().getAccessModes())
+                .withResources(kept.getSpec().getResources())
+                .endSpec()
+                .build())
+        .create();
     simulation.change(
         "a longer retention", () -> topic("orders").settings.put("retention.ms", "-1"));
 

@@ -100,7 +100,7 @@ class RestartSimulationTest {
     assertThat(target.diff(spec).isEmpty()).isTrue();
     assertThatThrownBy(() -> target.restartApproved(SHOP, namespace, preview.summary().approval()))
         .satisfies(hasCode(FailureCode.NOT_APPROVED))
-        .hasMessageContaining("diffRestart(...)");
+        .hasMessageContaining("review the changes again");
     assertThat(restarted).hasSameSizeAs(nodes);
   }
 
