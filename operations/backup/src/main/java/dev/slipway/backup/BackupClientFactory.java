@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -124,7 +125,7 @@ final class BackupClientFactory {
   static BackupException failure(String cluster, RuntimeException cause) {
     String prefix = "Cluster '" + cluster + "': ";
     Throwable root = KafkaErrors.root(cause);
-    if (root instanceof InterruptedException) {
+    if (root instanceof InterruptedException || root instanceof InterruptException) {
       return temporary(
           FailureCode.INTERRUPTED,
           prefix + "the thread was interrupted; repeat the call to continue",

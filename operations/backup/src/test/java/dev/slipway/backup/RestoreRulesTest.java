@@ -109,7 +109,8 @@ class RestoreRulesTest {
   void restoresOnlyIntoEmptyTopicsOrOwnUnfinishedRestore() {
     assertThat(continues(Set.of(), 0, 1)).isFalse();
     assertThat(continues(Set.of(MARKER), 2, 1)).isTrue();
-    assertThatThrownBy(() -> continues(Set.of(), 1, 1)).hasMessageContaining("{orders=1}");
+    assertThatThrownBy(() -> continues(Set.of(), 1, 1))
+        .hasMessageContaining("has records in orders;");
     assertThatThrownBy(() -> continues(Set.of(MARKER, MARKER + "2"), 0, 1))
         .hasMessageContaining("another backup");
     assertThatThrownBy(() -> continues(Set.of(MARKER), 0, 2))
