@@ -39,6 +39,13 @@ final class Consent {
                 .build());
   }
 
+  /** Adds the flags of a command that changes a deployed cluster without a file. */
+  static void addFlagsForOperation(CommandSpec command) {
+    addFlags(command);
+    command.addOption(Results.explain());
+    TargetFlags.addLimit(command);
+  }
+
   private static String word(Risk.Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

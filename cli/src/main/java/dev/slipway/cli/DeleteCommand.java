@@ -16,9 +16,7 @@ final class DeleteCommand implements Subcommand {
         "slipway delete orders --with-volumes --accept-risk deletes-data,irreversible,interrupts-clients");
     Connection.addFlagsForName(command);
     command.addOption(Flags.flag(VOLUMES, "Delete the volumes too, with all records."));
-    Consent.addFlags(command);
-    command.addOption(Results.explain());
-    TargetFlags.addLimit(command);
+    Consent.addFlagsForOperation(command);
   }
 
   @Override

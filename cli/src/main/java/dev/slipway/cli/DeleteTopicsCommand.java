@@ -16,9 +16,7 @@ final class DeleteTopicsCommand implements Subcommand {
         "slipway delete-topics orders payments --accept-risk deletes-data");
     Connection.addFlagsForName(command);
     command.addPositional(Flags.arguments(1, "TOPIC", "The whole names of topics.").build());
-    Consent.addFlags(command);
-    command.addOption(Results.explain());
-    TargetFlags.addLimit(command);
+    Consent.addFlagsForOperation(command);
   }
 
   @Override

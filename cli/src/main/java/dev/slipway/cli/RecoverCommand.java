@@ -14,9 +14,7 @@ final class RecoverCommand implements Subcommand {
         "slipway recover orders",
         "slipway recover orders --accept-risk deletes-data");
     Connection.addFlagsForName(command);
-    Consent.addFlags(command);
-    command.addOption(Results.explain());
-    TargetFlags.addLimit(command);
+    Consent.addFlagsForOperation(command);
   }
 
   @Override

@@ -19,9 +19,7 @@ final class RestartCommand implements Subcommand {
             .arity("0..*")
             .required(false)
             .build());
-    Consent.addFlags(command);
-    command.addOption(Results.explain());
-    TargetFlags.addLimit(command);
+    Consent.addFlagsForOperation(command);
   }
 
   @Override
