@@ -1,6 +1,6 @@
 // An application of Spring Boot in Kotlin, built by Gradle.
 plugins {
-    kotlin("jvm") version "2.2.21"
+    kotlin("jvm") version "2.4.21"
 }
 
 repositories {
