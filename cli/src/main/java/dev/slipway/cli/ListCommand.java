@@ -74,6 +74,12 @@ final class ListCommand implements Subcommand {
       return code;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      call.streams()
+          .err()
+          .println(
+              call.cancellation().isTimedOut()
+                  ? "error: The time of --timeout has passed before all clusters were read."
+                  : "error: The command was interrupted before all clusters were read.");
       return ExitCode.RETRYABLE;
     } finally {
       threads.shutdownNow();

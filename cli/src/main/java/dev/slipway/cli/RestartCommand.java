@@ -1,6 +1,7 @@
 package dev.slipway.cli;
 
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Changes;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Restarts the nodes of a cluster, one at a time. */
@@ -31,9 +32,10 @@ final class RestartCommand implements Subcommand {
       String name = connection.name();
       String namespace = connection.namespace();
       String[] nodes = call.arguments(1).toArray(String[]::new);
-      consent
-          .to(target.diffRestart(name, namespace, nodes))
-          .ifPresent(approval -> target.restartApproved(name, namespace, approval, nodes));
+      Changes changes = target.diffRestart(name, namespace, nodes);
+      // A node without a pod has no change, but the restart waits for it.
+      String approval = consent.to(changes).orElseGet(changes.summary()::approval);
+      target.restartApproved(name, namespace, approval, nodes);
       call.streams().out().println("Cluster " + name + " is ready.");
       return ExitCode.SUCCESS;
     }

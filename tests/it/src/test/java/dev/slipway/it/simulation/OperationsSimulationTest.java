@@ -13,8 +13,10 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,6 +62,21 @@ class OperationsSimulationTest {
     assertThat(run(0, ofCluster("status")))
         .contains(
             "version: Kafka " + spec.kafka().version(), "listener external: ", "listener client: ");
+    assertThat(
+            CommandRun.of(
+                    target,
+                    SpecJson.create().write(spec),
+                    List.of("diff", "-", "--check-exposures"))
+                .out())
+        .containsPattern("`\\{kind: port-forward}` +works");
+    CommandRun unreadable =
+        CommandRun.of(
+            new Caller(simulation).failing("GET", "pods", 403).target,
+            "",
+            List.of("list", "-n", simulation.namespace));
+    assertThat(unreadable.out()).containsPattern(" shop +UNKNOWN ");
+    assertThat(unreadable.err()).contains("a request to the API server has failed");
+    assertThat(unreadable.exitCode()).isEqualTo(1);
     String hidden = run(0, ofCluster("get"));
     assertThat(hidden).doesNotContain("swordfish");
     assertThat(CommandRun.of(target, hidden, List.of("apply", "-")).err())
@@ -90,6 +107,25 @@ class OperationsSimulationTest {
     assertThat(simulation.kafka.topics).containsKey("audit").doesNotContainKey("orders");
     assertThat(run(0, ofCluster("delete-topics") + " orders" + approval(shown)))
         .startsWith("nothing to change");
+  }
+
+  @Test
+  void renewsCertificatesThatAreNotDue() {
+    target.deploy(cluster(Layout.COMBINED.spec(simulation.namespace)).secured().build()).close();
+    List<Map<String, String>> before = secrets();
+
+    run(0, ofCluster("maintain --detailed-exitcode"));
+    assertThat(secrets()).isEqualTo(before);
+
+    assertThat(run(2, ofCluster("maintain --renew-certificates --detailed-exitcode")))
+        .contains("Renewed the certificates of these listeners: ");
+    assertThat(secrets()).hasSameSizeAs(before).isNotEqualTo(before);
+  }
+
+  private List<Map<String, String>> secrets() {
+    return API.client().secrets().inNamespace(simulation.namespace).list().getItems().stream()
+        .map(Secret::getData)
+        .toList();
   }
 
   @Test

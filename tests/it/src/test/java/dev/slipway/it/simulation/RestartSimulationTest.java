@@ -7,6 +7,7 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.cli.CommandRun;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
@@ -212,6 +213,12 @@ class RestartSimulationTest {
     Changes withoutPod = target.diffRestart(SHOP, namespace, "shop-broker-2");
     assertThat(withoutPod.isEmpty()).isTrue();
     assertThat(withoutPod.warnings()).extracting(Problem::value).containsExactly("shop-broker-2");
+
+    CommandRun run =
+        CommandRun.of(target, "", List.of("restart", SHOP, "shop-broker-2", "-n", namespace));
+    assertThat(run.out()).as("%s", run).contains("Cluster shop is ready.");
+    assertThat(API.client().pods().inNamespace(namespace).withName("shop-broker-2").isReady())
+        .isTrue();
   }
 
   @Test
