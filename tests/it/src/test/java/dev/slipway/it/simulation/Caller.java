@@ -71,6 +71,7 @@ final class Caller {
   private int requests;
   private volatile boolean isKilled;
   private volatile boolean isHit;
+  private volatile boolean isReleasing;
 
   Caller(Simulation simulation) {
     this(simulation, Fault.NONE, first -> {});
@@ -206,6 +207,11 @@ final class Caller {
 
   boolean isKilled() {
     return isKilled;
+  }
+
+  /** Checks whether the call has come to the deletion of its Lease, which follows all changes. */
+  boolean isReleasing() {
+    return isReleasing;
   }
 
   boolean isHit() {
@@ -377,6 +383,7 @@ final class Caller {
     } else {
       clock.beforeRequest();
     }
+    isReleasing |= part.isOfLease() && request.method().equals("DELETE");
     ModelAdmin.Outcome outcome = next(isWrite);
     if (!isWrite) {
       return http.sendAsync(request, type);

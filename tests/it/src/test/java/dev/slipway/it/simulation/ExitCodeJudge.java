@@ -60,7 +60,14 @@ final class ExitCodeJudge {
         "the same call is refused after an interruption");
   }
 
+  /** Checks that a message has no object of fabric8 in the form of its {@code toString()}. */
+  void checkText(String message) {
+    simulation.require(
+        !message.contains("additionalProperties="), "a message has a dump: " + message);
+  }
+
   private void check(String verb, CommandRun run, Set<Integer> documented) {
+    checkText(run.out() + run.err());
     simulation.require(documented.contains(run.exitCode()), verb + " exits with " + run.exitCode());
     simulation.require(
         !run.err().matches("(?s).*(error: An unexpected|fix: see slipway \\w+ --help).*"),

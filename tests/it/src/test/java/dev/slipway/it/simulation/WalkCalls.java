@@ -163,9 +163,10 @@ final class WalkCalls {
    * A call that has failed, with the message that its caller has got.
    *
    * @param isInterrupted whether it was killed, or has said that it can succeed later
-   * @param isOvertaken whether somebody has made a change by hand while it ran
+   * @param isOutdated whether its approval may have ended: somebody has made a change by hand while
+   *     it ran, or it was killed after its last change
    */
-  record Failure(Call call, String message, boolean isInterrupted, boolean isOvertaken) {}
+  record Failure(Call call, String message, boolean isInterrupted, boolean isOutdated) {}
 
   /** Returns the specification that is stored, or that was stored last. */
   ClusterSpec stored() {
@@ -365,7 +366,7 @@ final class WalkCalls {
         .filter(Failure::isInterrupted)
         .ifPresent(first -> {
           walk.note("the same call again:");
-          if (!run(first.call()) && !first.isOvertaken()) {
+          if (!run(first.call()) && !first.isOutdated()) {
             walk.exitCodes.checkRetry(lastFailure.orElseThrow().message());
           }
         });
@@ -412,6 +413,7 @@ final class WalkCalls {
               || e instanceof IllegalArgumentException
               || e instanceof IllegalStateException,
           "a call fails with " + e);
+      walk.exitCodes.checkText(String.valueOf(e.getMessage()));
     });
     lastFailure =
         failure.map(e ->
@@ -419,7 +421,9 @@ final class WalkCalls {
                 call,
                 caller.isKilled() ? "fix: repeat the call" : message(e),
                 caller.isKilled() || isRetryable(e),
-                isOvertaken));
+                // The command finds that nothing is left to apply.
+                isOvertaken
+                    || (caller.isKilled() && caller.isReleasing() && call.way() != Way.APPLY)));
     stored =
         new StateReader(TargetContext.of(new Caller(simulation).options))
             .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
