@@ -8,6 +8,7 @@
       "dev.slipway.node.*",
       "dev.slipway.spring.*",
       "dev.slipway.strimzi.*",
+      "dev.slipway.testkit.*",
       "dev.slipway.verify.*"
     })
 @NullMarked
