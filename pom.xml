@@ -47,6 +47,9 @@
     <module>fixtures/connect</module>
     <module>targets/servers/schema-registry</module>
     <module>fixtures/schema-registry</module>
+    <module>starters/junit5</module>
+    <module>starters/spring-boot</module>
+    <module>starters/kubernetes</module>
     <module>cli</module>
     <module>tests/support</module>
     <!-- The other modules that are not published are in the profile "unpublished". -->
@@ -1008,7 +1011,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A module in defaults has no classes. Gradle reads its file module.json in place of its POM. -->
+      <!-- Gradle reads the file module.json of a module in defaults in place of its POM. -->
       <id>default-versions</id>
       <activation>
         <file>
@@ -1045,6 +1048,29 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A module without classes only has dependencies. It is a jar, since Gradle puts a POM on the class path. -->
+      <id>no-classes</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.no-classes</exists>
+        </file>
+      </activation>
+      <build>
+        <resources>
+          <!-- Without a file, Maven makes no jar of the sources. -->
+          <resource>
+            <directory>${project.basedir}</directory>
+            <includes>
+              <include>pom.xml</include>
+            </includes>
+            <targetPath>META-INF/${project.artifactId}</targetPath>
+          </resource>
+        </resources>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>

@@ -23,6 +23,21 @@
     <dependencies>
       <dependency>
         <groupId>dev.slipway</groupId>
+        <artifactId>slipway-starter-junit5</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
+        <artifactId>slipway-starter-spring-boot</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
+        <artifactId>slipway-starter-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
         <artifactId>slipway-core</artifactId>
         <version>${project.version}</version>
       </dependency>

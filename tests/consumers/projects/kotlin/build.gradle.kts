@@ -13,7 +13,7 @@ dependencies {
     implementation("org.springframework.boot:spring-boot-starter-kafka")
     implementation(kotlin("reflect"))
     testImplementation(platform("dev.slipway:slipway-bom:${property("slipwayVersion")}"))
-    testImplementation("dev.slipway:slipway-spring-boot")
+    testImplementation("dev.slipway:slipway-starter-spring-boot")
     testImplementation("org.springframework.boot:spring-boot-starter-test")
     testRuntimeOnly("dev.slipway:slipway-page")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")

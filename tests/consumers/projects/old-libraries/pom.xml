@@ -16,13 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.slipway</groupId>
-      <artifactId>slipway-junit5</artifactId>
-      <version>@project.version@</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-embedded</artifactId>
+      <artifactId>slipway-starter-junit5</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>

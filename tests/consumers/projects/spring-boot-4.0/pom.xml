@@ -36,19 +36,13 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
-      <artifactId>slipway-spring-boot</artifactId>
+      <artifactId>slipway-starter-spring-boot</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-tls</artifactId>
-      <version>@project.version@</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-kafka-server-4.3</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>

@@ -81,6 +81,8 @@ class ConsumersTest {
         "mesh-istio",
         "mesh-osm",
         "monitoring",
+        "starter-junit5",
+        "starter-kubernetes",
         "strimzi"
       })
   void runsWithSimilarClassPathOf(ConsumerProject project) throws Exception {
