@@ -17,6 +17,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.embedded.internal.folder.DiskSpace;
@@ -48,6 +49,7 @@ final class DataFolder {
   private static final String SPEC = "cluster.json";
   private static final String TOPICS = "topics";
   private static final String CLUSTER_ID = "cluster.id";
+  private static final String LOG_LEVELS = "log-levels.properties";
 
   /**
    * A marker file that exists while topics of a former single broker lack replicas on other
@@ -331,6 +333,24 @@ final class DataFolder {
     }
     TopicsFile.write(topics(), plan.topics());
     SecurityFiles.write(plan, root);
+    for (WorkloadPlan workload : plan.workloads()) {
+      for (NodePlan node : workload.nodes()) {
+        writeLogLevels(node.name(), workload.spec().pod().logLevels());
+      }
+    }
+  }
+
+  private void writeLogLevels(String node, Map<String, String> levels) throws IOException {
+    Path file = root.resolve(node).resolve(LOG_LEVELS);
+    if (levels.isEmpty()) {
+      Files.deleteIfExists(file);
+    } else {
+      Files.write(
+          file,
+          levels.entrySet().stream()
+              .map(level -> level.getKey() + "=" + level.getValue())
+              .toList());
+    }
   }
 
   private static boolean hasData(ServerPlan server) throws IOException {

@@ -8,7 +8,11 @@ import java.util.Optional;
  *
  * @param adaptationFailure the reason why Kafka couldn't be adapted to Windows, if any
  */
-record HostJvm(HostedClusters clusters, ExitTrap exits, Optional<String> adaptationFailure) {
+record HostJvm(
+    HostedClusters clusters,
+    ExitTrap exits,
+    SharedLoggers loggers,
+    Optional<String> adaptationFailure) {
   /** Prepares this JVM for servers. It must be called once, before a class of Kafka is loaded. */
   static HostJvm setUp() {
     System.setOut(System.err);
@@ -23,6 +27,6 @@ record HostJvm(HostedClusters clusters, ExitTrap exits, Optional<String> adaptat
     HostedClusters clusters = new HostedClusters();
     ExitTrap exits = ExitTrap.install(clusters::nodes);
     GcOverheadLimit.start();
-    return new HostJvm(clusters, exits, adaptationFailure);
+    return new HostJvm(clusters, exits, new SharedLoggers(), adaptationFailure);
   }
 }

@@ -39,6 +39,7 @@ public final class NodeHost {
   private final HostedClusters.Cluster cluster;
   private final Map<String, ServerRun> nodes;
   private final ExitTrap exits;
+  private final SharedLoggers loggers;
   private final Optional<String> adaptationFailure;
 
   /** Creates the executor of the commands for one cluster. */
@@ -47,6 +48,7 @@ public final class NodeHost {
     this.cluster = cluster;
     this.nodes = cluster.nodes();
     this.exits = jvm.exits();
+    this.loggers = jvm.loggers();
     this.adaptationFailure = jvm.adaptationFailure();
   }
 
@@ -176,7 +178,8 @@ public final class NodeHost {
               throw new IllegalArgumentException(
                   "kind: " + kind + " (expected: zookeeper, kafka or kraft)");
         };
-    ServerRun node = new ServerRun(id, server, log, cluster.broadcaster());
+    ServerRun node =
+        new ServerRun(id, server, log, LogLevels.of(config), loggers, cluster.broadcaster());
     nodes.put(id, node);
     Future<?> started = node.start(previous);
     runInBackground(request, started::get);

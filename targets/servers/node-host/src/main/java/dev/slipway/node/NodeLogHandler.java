@@ -18,9 +18,6 @@ import java.util.logging.Logger;
  */
 final class NodeLogHandler extends Handler {
 
-  /** The system property with the level of all logs. If unspecified, it is {@code INFO}. */
-  static final String LEVEL_PROPERTY = "slipway.node.log.level";
-
   private final PrintStream hostLog;
 
   NodeLogHandler(PrintStream hostLog) {
@@ -30,24 +27,12 @@ final class NodeLogHandler extends Handler {
   static void install(PrintStream hostLog) {
     LogManager.getLogManager().reset();
     Logger root = Logger.getLogger("");
-    root.setLevel(level(System.getProperty(LEVEL_PROPERTY, "INFO")));
+    root.setLevel(Level.INFO);
     root.addHandler(new NodeLogHandler(hostLog));
-  }
-
-  /** Returns the level of a name of slf4j or java.util.logging. */
-  private static Level level(String name) {
-    return switch (name) {
-      case "ERROR" -> Level.SEVERE;
-      case "WARN" -> Level.WARNING;
-      case "DEBUG" -> Level.FINE;
-      case "TRACE" -> Level.FINEST;
-      default -> Level.parse(name);
-    };
   }
 
   @Override
   public void publish(LogRecord logged) {
-    String entry = entry(logged);
     NodeThreads threads = NodeThreads.current();
     if (threads != null && logged.getLevel().equals(Level.SEVERE)) {
       Throwable thrown = logged.getThrown();
@@ -56,8 +41,13 @@ final class NodeLogHandler extends Handler {
           .noteError(
               logged.getMessage() + (thrown == null ? "" : " (" + FailureText.of(thrown) + ")"));
     }
-    if ((threads == null || !threads.log().write(entry)) && !ClusterThreads.write(entry)) {
-      hostLog.print(entry);
+    LogLevels levels = threads == null ? LogLevels.DEFAULT : threads.levels();
+    Level least = levels.levelOf(String.valueOf(logged.getLoggerName()));
+    if (logged.getLevel().intValue() >= least.intValue()) {
+      String entry = entry(logged);
+      if ((threads == null || !threads.log().write(entry)) && !ClusterThreads.write(entry)) {
+        hostLog.print(entry);
+      }
     }
     ServerRun node = threads == null ? null : threads.node().orElse(null);
     if (node != null) {
@@ -67,12 +57,20 @@ final class NodeLogHandler extends Handler {
     }
   }
 
+  /** Returns the name of a level. Those below INFO are named as in a specification. */
+  private static String name(Level level) {
+    if (level.intValue() >= Level.INFO.intValue()) {
+      return level.getName();
+    }
+    return level.intValue() >= Level.FINE.intValue() ? "DEBUG" : "TRACE";
+  }
+
   private static String entry(LogRecord logged) {
     StringWriter entry = new StringWriter();
     PrintWriter line = new PrintWriter(entry);
     line.append(logged.getInstant().truncatedTo(ChronoUnit.MILLIS).toString())
         .append(' ')
-        .append(logged.getLevel().getName())
+        .append(name(logged.getLevel()))
         .append(" [")
         .append(Thread.currentThread().getName())
         .append("] ")

@@ -13,12 +13,17 @@ import org.slf4j.LoggerFactory;
 final class NodeThreads extends ThreadGroup {
 
   private final NodeLog log;
+  private final LogLevels levels;
+  private final SharedLoggers loggers;
   private volatile @Nullable ServerRun node;
 
-  NodeThreads(ServerRun node, NodeLog log) {
+  NodeThreads(ServerRun node, NodeLog log, LogLevels levels, SharedLoggers loggers) {
     super(node.id());
     this.node = node;
     this.log = log;
+    this.levels = levels;
+    this.loggers = loggers;
+    loggers.add(levels);
   }
 
   /** Returns the group of the calling thread, or null if the thread belongs to no node. */
@@ -39,8 +44,15 @@ final class NodeThreads extends ThreadGroup {
    * Drops the reference to a node that has ended. The group outlives the node: up to JDK 18 its
    * parent keeps it, and so does each static thread that the node was the first to start.
    */
-  void release() {
-    node = null;
+  synchronized void release() {
+    if (node != null) {
+      node = null;
+      loggers.remove(levels);
+    }
+  }
+
+  LogLevels levels() {
+    return levels;
   }
 
   NodeLog log() {

@@ -47,11 +47,17 @@ final class ServerRun {
   private volatile @Nullable String startupFailure;
   private @Nullable ServerRun previous;
 
-  ServerRun(String id, HostedServer server, Path logFile, FailureBroadcaster broadcaster) {
+  ServerRun(
+      String id,
+      HostedServer server,
+      Path logFile,
+      LogLevels levels,
+      SharedLoggers loggers,
+      FailureBroadcaster broadcaster) {
     this.id = id;
     this.server = server;
     this.broadcaster = broadcaster;
-    this.threads = new NodeThreads(this, new NodeLog(logFile));
+    this.threads = new NodeThreads(this, new NodeLog(logFile), levels, loggers);
     this.runner = new Thread(threads, this::run, id);
   }
 

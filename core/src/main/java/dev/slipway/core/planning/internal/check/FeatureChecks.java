@@ -106,7 +106,11 @@ public final class FeatureChecks {
         .filter(sasl -> sasl.passwords().isEmpty())
         .ifPresent(sasl -> requested.add(new RequestedFeature(Feature.SASL, "kafka.sasl", sasl)));
     add(requested, Feature.NETWORK_POLICIES, "networkPolicies", spec.networkPolicies());
-    inputs.nodes().forEach((role, nodes) -> addNodeFeatures(requested, role.program(), nodes));
+    inputs
+        .nodes()
+        .forEach((role, nodes) ->
+            addNodeFeatures(
+                requested, role.program(), nodes, inputs.facts() instanceof LoopbackFacts));
     if (spec.quorum() instanceof ExistingZooKeeper existing) {
       requested.add(
           new RequestedFeature(
@@ -139,7 +143,7 @@ public final class FeatureChecks {
   }
 
   private static void addNodeFeatures(
-      List<RequestedFeature> requested, String place, NodeSpec node) {
+      List<RequestedFeature> requested, String place, NodeSpec node, boolean isEmbedded) {
     if (node instanceof VersionedSpec own) {
       add(requested, Feature.IMAGES, place + ".image", own.image());
     }
@@ -162,7 +166,11 @@ public final class FeatureChecks {
         place + ".placement",
         node.placement(),
         PlacementSpec.unspecified());
-    add(requested, Feature.METADATA, place + ".pod", node.pod(), PodSpec.unspecified());
+    PodSpec.Builder supported = PodSpec.builder();
+    if (isEmbedded) {
+      node.pod().logLevels().forEach(supported::logLevel);
+    }
+    add(requested, Feature.METADATA, place + ".pod", node.pod(), supported.build());
     LayoutSpec.Builder onlyIds = LayoutSpec.builder();
     node.layout().firstId().ifPresent(onlyIds::firstId);
     add(requested, Feature.LAYOUT, place + ".layout", node.layout(), onlyIds.build());
