@@ -1,5 +1,6 @@
 package dev.slipway.core.configuration;
 
+import dev.slipway.core.internal.log.SystemLoggers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,8 +83,7 @@ public final class Configuration {
     warnings
         .filter(WARNINGS::add)
         .forEach(warning ->
-            System.getLogger(Configuration.class.getName())
-                .log(System.Logger.Level.WARNING, warning));
+            SystemLoggers.of(Configuration.class).log(System.Logger.Level.WARNING, warning));
   }
 
   private UnknownProperties unknown() {

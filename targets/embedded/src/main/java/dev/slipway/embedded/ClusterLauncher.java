@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.warning.WarningLog;
@@ -23,11 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Launches one cluster. If that fails, its processes and temporary files are removed. */
 final class ClusterLauncher {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterLauncher.class);
+  private static final Logger LOG = Loggers.of(ClusterLauncher.class);
 
   private final ClusterSpec spec;
   private final EmbeddedOptions options;

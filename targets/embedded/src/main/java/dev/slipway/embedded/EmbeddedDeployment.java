@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.update.UpdatableCluster;
@@ -39,11 +40,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A running embedded cluster. */
 public final class EmbeddedDeployment implements Deployment {
-  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedDeployment.class);
+  private static final Logger LOG = Loggers.of(EmbeddedDeployment.class);
 
   private static final Duration GRACE = Duration.ofSeconds(20);
 

@@ -3,6 +3,7 @@ package dev.slipway.embedded;
 import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.warning.WarningLog;
@@ -39,7 +40,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Launches clusters on the loopback interface of this machine: real ZooKeeper servers and Kafka
@@ -535,7 +535,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   private static WarningLog warningLog() {
-    return new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
+    return new WarningLog(Loggers.of(WarningLog.LOGGER)::warn);
   }
 
   /**

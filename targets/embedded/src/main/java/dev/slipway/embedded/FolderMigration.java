@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.progress.MigrationProgress;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.KraftMigration;
@@ -26,14 +27,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Migrates a data folder from ZooKeeper to KRaft, or rolls it back. The whole cluster starts once
  * for each phase.
  */
 record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFolder files) {
-  private static final Logger LOG = LoggerFactory.getLogger(FolderMigration.class);
+  private static final Logger LOG = Loggers.of(FolderMigration.class);
 
   /** The phases in which the controllers may have changes that ZooKeeper lacks. */
   private static final Set<Phase> WITH_COPY =

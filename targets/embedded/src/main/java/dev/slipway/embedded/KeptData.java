@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.PlannedSetting;
@@ -8,11 +9,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The data in a folder of the user's, which an earlier cluster may have written. */
 record KeptData(ClusterSpec spec, DataFolder files) implements ClusterData {
-  private static final Logger LOG = LoggerFactory.getLogger(KeptData.class);
+  private static final Logger LOG = Loggers.of(KeptData.class);
 
   @Override
   public void claim() {

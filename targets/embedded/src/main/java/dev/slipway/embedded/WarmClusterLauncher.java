@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -22,14 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a new cluster from the warm server, or else launches one. A taken cluster is planned only
  * when its plan is needed, since that takes a while in a new JVM.
  */
 final class WarmClusterLauncher {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmClusterLauncher.class);
+  private static final Logger LOG = Loggers.of(WarmClusterLauncher.class);
 
   private final ClusterSpec spec;
   private final EmbeddedOptions options;

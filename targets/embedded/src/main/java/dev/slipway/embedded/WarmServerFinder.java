@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.NotReadyException;
@@ -25,11 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects to the warm server that fits this JVM, and launches it if there is none. */
 final class WarmServerFinder {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmServerFinder.class);
+  private static final Logger LOG = Loggers.of(WarmServerFinder.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(5);
   private static final Duration LAUNCH_LIMIT = Duration.ofSeconds(20);
 

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.problem.NotReadyException;
@@ -17,14 +18,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The use of the warm server by one cluster. Whenever the server can't be used, the cluster goes on
  * without it.
  */
 final class WarmServerUse {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmServerUse.class);
+  private static final Logger LOG = Loggers.of(WarmServerUse.class);
 
   /** The first of the ports with which a plan shows its other numbers. */
   private static final int OTHER_PORTS = 20_001;

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.version;
 
+import dev.slipway.core.internal.log.SystemLoggers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public final class LibraryVersions {
   public static void warnOnce() {
     if (!IS_CHECKED.getAndSet(true)) {
       for (String warning : warnings(LibraryVersions.class.getClassLoader())) {
-        System.getLogger(LibraryVersions.class.getName()).log(System.Logger.Level.WARNING, warning);
+        SystemLoggers.of(LibraryVersions.class).log(System.Logger.Level.WARNING, warning);
       }
     }
   }
@@ -72,7 +73,7 @@ public final class LibraryVersions {
       return Optional.empty();
     }
     return Optional.of(
-        "Nothing is logged, since %s %s in %s ignores providers for SLF4J 2.0\n  fix: declare org.slf4j:slf4j-api of 2.0 or later"
+        "Your SLF4J provider logs nothing, since %s %s in %s ignores providers for SLF4J 2.0\n  fix: declare org.slf4j:slf4j-api of 2.0 or later"
             .formatted(api.name(), api.text(), api.place()));
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.bundle;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.embedded.internal.folder.ProcessIdentity;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.UUID;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The folder with the unpacked jars of one bundle.
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BundleCache {
 
-  private static final Logger LOG = LoggerFactory.getLogger(BundleCache.class);
+  private static final Logger LOG = Loggers.of(BundleCache.class);
 
   private static final String PART_SUFFIX = ".part";
 

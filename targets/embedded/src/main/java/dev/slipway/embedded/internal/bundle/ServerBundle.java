@@ -1,6 +1,7 @@
 package dev.slipway.embedded.internal.bundle;
 
 import dev.slipway.core.configuration.UserFolder;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
 import dev.slipway.embedded.internal.folder.UserTempFolder;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The unpacked server jars of a child JVM. They are unpacked once per machine, into a folder named
@@ -27,7 +27,7 @@ public record ServerBundle(
 
   private static final String CLASS_LIST = "classes.lst";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ServerBundle.class);
+  private static final Logger LOG = Loggers.of(ServerBundle.class);
 
   /**
    * Returns the default folder of bundles, which is in the user's cache folder; empty if there is

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.folder;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file in the folder of a cluster that lists the child processes, so that a later JVM can kill
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildPidFile {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ChildPidFile.class);
+  private static final Logger LOG = Loggers.of(ChildPidFile.class);
 
   private static final String FILE = ".slipway-processes";
 

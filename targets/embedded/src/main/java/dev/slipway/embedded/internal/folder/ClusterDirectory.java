@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.folder;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.system.FileRetry;
 import dev.slipway.core.internal.system.FileTree;
 import dev.slipway.core.internal.text.ShortList;
@@ -23,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The folder of one cluster with configuration, logs and data of its nodes. It is either a
@@ -40,7 +40,7 @@ public final class ClusterDirectory implements AutoCloseable {
   /** The file in a folder that the warm server locks while it uses the folder. */
   public static final String HOST_LOCK = ".slipway-host-lock";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterDirectory.class);
+  private static final Logger LOG = Loggers.of(ClusterDirectory.class);
 
   private static final String USER_LOCK = ".slipway-lock";
   private static final int MAX_ATTEMPTS = 100;

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.folder;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.system.FileTree;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Deletes temporary cluster folders of this user whose owners ended without doing so, for example
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StaleDirectoryCleaner {
 
-  private static final Logger LOG = LoggerFactory.getLogger(StaleDirectoryCleaner.class);
+  private static final Logger LOG = Loggers.of(StaleDirectoryCleaner.class);
 
   private static final Pattern LOCK =
       Pattern.compile(

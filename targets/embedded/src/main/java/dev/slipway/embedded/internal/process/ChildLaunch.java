@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The command and environment with which a child JVM is launched.
@@ -33,7 +33,7 @@ public record ChildLaunch(
     Consumer<NodeFailure> onFailure)
     implements ChildJvm {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ChildLaunch.class);
+  private static final Logger LOG = Loggers.of(ChildLaunch.class);
 
   private static final int LAST_JDK_SEEN = 25;
 

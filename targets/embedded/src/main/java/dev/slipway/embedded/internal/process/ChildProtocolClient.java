@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import java.io.BufferedReader;
@@ -17,7 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The client of the protocol between this JVM and a child. It sends requests, and receives
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildProtocolClient {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ChildProtocolClient.class);
+  private static final Logger LOG = Loggers.of(ChildProtocolClient.class);
 
   private final ChildJvm child;
   private final Process process;

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.embedded.internal.bundle.Checksum;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
@@ -22,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The class-data archive of a server bundle. It has the classes of the servers in the memory layout
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClassDataArchive {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClassDataArchive.class);
+  private static final Logger LOG = Loggers.of(ClassDataArchive.class);
 
   /**
    * The JVM options that an archive depends on. The garbage collector is among them because the

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A cluster in a {@link WarmJvm}.
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 record HostedCluster(WarmJvm jvm, ChildLaunch launch, int nodes, NodeProcess process)
     implements SharedHost {
-  private static final Logger LOG = LoggerFactory.getLogger(HostedCluster.class);
+  private static final Logger LOG = Loggers.of(HostedCluster.class);
 
   /** The time for ending the nodes, after which a JVM without other clusters is killed instead. */
   private static final Duration RESET_TIMEOUT = Duration.ofSeconds(3);

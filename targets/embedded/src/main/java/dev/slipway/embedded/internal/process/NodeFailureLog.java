@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,11 +10,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stores failures of nodes that end unexpectedly, and passes them to one listener. */
 public final class NodeFailureLog implements Consumer<NodeFailure> {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeFailureLog.class);
+  private static final Logger LOG = Loggers.of(NodeFailureLog.class);
 
   private final List<NodeFailure> failures = new CopyOnWriteArrayList<>();
   private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.replica.PartitionReplicas;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A child JVM that hosts nodes. It runs until it is closed or killed, or this JVM ends. For the
@@ -46,7 +46,7 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
+  private static final Logger LOG = Loggers.of(NodeProcess.class);
 
   private static final Duration DEATH_LIMIT = Duration.ofSeconds(10);
 

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A child JVM that hosts several clusters, one after the other or at the same time. It has a folder
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * IdleJvms}.
  */
 final class WarmJvm {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmJvm.class);
+  private static final Logger LOG = Loggers.of(WarmJvm.class);
 
   /** The number of nodes that leave half of a shared heap to the requests of running tests. */
   private static final int MAX_NODES = 48;

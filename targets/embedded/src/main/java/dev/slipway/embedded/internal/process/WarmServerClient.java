@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connection to the warm server, with at most one cluster. The server ends the cluster and
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Requests fail with a {@link NotReadyException}.
  */
 public final class WarmServerClient implements SharedHost, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmServerClient.class);
+  private static final Logger LOG = Loggers.of(WarmServerClient.class);
 
   /** The time limit for a response that needs no work. A paused server accepts connections too. */
   private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
