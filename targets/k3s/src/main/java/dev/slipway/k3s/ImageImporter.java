@@ -2,18 +2,18 @@ package dev.slipway.k3s;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
+import dev.slipway.core.internal.log.Loggers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashSet;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.k3s.K3sContainer;
 
 /** Copies images from the Docker engine into a k3s container, each only once. */
 final class ImageImporter {
-  private static final Logger LOG = LoggerFactory.getLogger(ImageImporter.class);
+  private static final Logger LOG = Loggers.of(ImageImporter.class);
   private static final String IMPORT =
       "tar -c -f - -C $0 . | k3s ctr images import -; result=$?; rm -r $0; exit $result";
 

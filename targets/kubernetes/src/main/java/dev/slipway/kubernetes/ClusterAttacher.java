@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -7,11 +8,10 @@ import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects to a running cluster, from the specification and the plan that are stored in it. */
 final class ClusterAttacher {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterAttacher.class);
+  private static final Logger LOG = Loggers.of(ClusterAttacher.class);
 
   private final TargetContext target;
 

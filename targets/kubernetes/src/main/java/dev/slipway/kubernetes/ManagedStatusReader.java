@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -45,11 +46,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads the status of a cluster from the API server alone. */
 record ManagedStatusReader(TargetContext target) {
-  private static final Logger LOG = LoggerFactory.getLogger(ManagedStatusReader.class);
+  private static final Logger LOG = Loggers.of(ManagedStatusReader.class);
 
   ManagedClusterStatus read() {
     ClusterRef cluster = target.cluster();

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.loading.ContextLoader;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
@@ -15,7 +16,6 @@ import dev.slipway.strimzi.StrimziDeployment;
 import dev.slipway.strimzi.StrimziTarget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import org.slf4j.LoggerFactory;
 
 /**
  * Launches the clusters of tests under the Strimzi operator of the kubeconfig's cluster, each in
@@ -58,7 +58,7 @@ public final class StrimziTestTargets implements TestTargetProvider {
             || e.problems().stream().noneMatch(problem -> problem.place().equals("quorum"))) {
           throw e;
         }
-        LoggerFactory.getLogger(ForTests.class)
+        Loggers.of(ForTests.class)
             .info(
                 "Cluster '{}' gets a controller, since this release of Strimzi has no ZooKeeper",
                 spec.name());

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
@@ -15,14 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps KRaft nodes that start from applying the settings of deleted topics to new ones of the same
  * names. A failure is only logged, since a restart may be what repairs the cluster.
  */
 public record DeletedTopicSettings(KubernetesAccess access) {
-  private static final Logger LOG = LoggerFactory.getLogger(DeletedTopicSettings.class);
+  private static final Logger LOG = Loggers.of(DeletedTopicSettings.class);
   private static final Duration RESPONSE = Duration.ofSeconds(10);
 
   /** Adds the deletion of such settings to the log of the controllers. */

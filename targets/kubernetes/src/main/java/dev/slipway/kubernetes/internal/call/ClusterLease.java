@@ -11,6 +11,7 @@ import static dev.slipway.kubernetes.internal.call.LeaseFields.isRecent;
 import static dev.slipway.kubernetes.internal.call.LeaseFields.now;
 import static dev.slipway.kubernetes.internal.call.LeaseFields.split;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Stopwatch;
@@ -47,7 +48,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A lock that allows only one process at a time to change a cluster. It is a Lease in the namespace
@@ -64,7 +64,7 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
   /** The number of attempts to write the Lease while callers join its queue. */
   private static final int MAX_ATTEMPTS = 10;
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterLease.class);
+  private static final Logger LOG = Loggers.of(ClusterLease.class);
 
   private final KubernetesClient client;
 

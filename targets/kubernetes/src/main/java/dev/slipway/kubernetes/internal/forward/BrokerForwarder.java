@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
@@ -20,7 +21,6 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Forwards one listener of all brokers to ports of the loopback interface. Clients that connect to
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <p>Each connection uses two threads and one stream.
  */
 public final class BrokerForwarder implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(BrokerForwarder.class);
+  private static final Logger LOG = Loggers.of(BrokerForwarder.class);
 
   private final Access.Door door;
   private final Dialer dialer;

@@ -1,16 +1,16 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.Endpoint;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Maps the addresses that brokers advertise to the local ports of a forwarder. */
 final class ForwardedAddresses {
-  private static final Logger LOG = LoggerFactory.getLogger(ForwardedAddresses.class);
+  private static final Logger LOG = Loggers.of(ForwardedAddresses.class);
 
   private final String listener;
   private final IntFunction<Optional<Endpoint>> brokers;

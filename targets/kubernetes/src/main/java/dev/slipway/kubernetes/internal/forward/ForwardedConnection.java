@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
 import dev.slipway.kubernetes.internal.stream.ProtocolException;
@@ -10,14 +11,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An accepted connection and the stream to which it is forwarded, with one thread for each
  * direction.
  */
 final class ForwardedConnection {
-  private static final Logger LOG = LoggerFactory.getLogger(ForwardedConnection.class);
+  private static final Logger LOG = Loggers.of(ForwardedConnection.class);
 
   /** The time for which one direction may be idle after the other one has ended. */
   private static final Duration SILENCE = Duration.ofSeconds(10);

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
@@ -18,11 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A port of the loopback interface that forwards every connection to one target. */
 final class LocalPort implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalPort.class);
+  private static final Logger LOG = Loggers.of(LocalPort.class);
 
   private static final int MAX_CONNECTIONS = 1_000;
   private static final Duration PAUSE = Duration.ofMillis(100);

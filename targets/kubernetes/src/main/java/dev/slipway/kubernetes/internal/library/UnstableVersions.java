@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.library;
 
+import dev.slipway.core.internal.log.Loggers;
 import java.lang.reflect.Field;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps fabric8 from warning about a kind that has only alpha or beta versions. fabric8 warns once
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class UnstableVersions {
 
-  private static final Logger LOG = LoggerFactory.getLogger(UnstableVersions.class);
+  private static final Logger LOG = Loggers.of(UnstableVersions.class);
 
   private UnstableVersions() {}
 

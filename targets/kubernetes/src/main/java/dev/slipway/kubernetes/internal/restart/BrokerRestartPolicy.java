@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -9,14 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The policy for brokers: the active controller is the last, and a broker restarts only while
  * others have its replicas and the current metadata. Afterwards it leads its partitions again.
  */
 final class BrokerRestartPolicy implements RestartPolicy {
-  private static final Logger LOG = LoggerFactory.getLogger(BrokerRestartPolicy.class);
+  private static final Logger LOG = Loggers.of(BrokerRestartPolicy.class);
 
   /**
    * The longest wait for the metadata, which outlasts a cached address of a controller. A broker

@@ -1,16 +1,16 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.PartitionReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes a broker lead its partitions again after its restart. */
 final class PreferredLeaders {
-  private static final Logger LOG = LoggerFactory.getLogger(PreferredLeaders.class);
+  private static final Logger LOG = Loggers.of(PreferredLeaders.class);
 
   private PreferredLeaders() {}
 

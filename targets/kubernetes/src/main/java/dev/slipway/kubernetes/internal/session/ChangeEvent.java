@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
@@ -19,7 +20,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The Kubernetes Event for a call that has changed something. A failure to write it is only logged.
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public record ChangeEvent(String action, String kind, String name) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ChangeEvent.class);
+  private static final Logger LOG = Loggers.of(ChangeEvent.class);
   private static final String COMPONENT = "slipway";
   private static final String CONFIG_MAP = "ConfigMap";
 

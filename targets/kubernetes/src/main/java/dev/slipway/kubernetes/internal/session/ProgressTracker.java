@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.kubernetes.change.Progress;
@@ -14,11 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tracks the time limit of a deployment and reports its progress. */
 public final class ProgressTracker {
-  private static final Logger LOG = LoggerFactory.getLogger(ProgressTracker.class);
+  private static final Logger LOG = Loggers.of(ProgressTracker.class);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
   private final Deadline deadline;

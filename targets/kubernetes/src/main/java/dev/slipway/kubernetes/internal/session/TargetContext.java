@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Verifier;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The context of one call: the options of its target, the service providers on the class path, and
@@ -31,7 +31,7 @@ public final class TargetContext {
   private static final class Shared {
     final ProviderSource providers;
     final SkippedEntities skipped = new SkippedEntities();
-    final WarningLog warnings = new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
+    final WarningLog warnings = new WarningLog(Loggers.of(WarningLog.LOGGER)::warn);
 
     /** The state as the call has seen it last under the Lease. */
     final AtomicReference<Optional<ClusterState>> lockedState =

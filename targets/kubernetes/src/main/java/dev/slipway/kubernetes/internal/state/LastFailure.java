@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The failure of an unfinished change, as the state ConfigMap stores it for other processes.
@@ -35,7 +35,7 @@ public record LastFailure(
     long epochMillis,
     List<String> steps,
     Set<String> deployment) {
-  private static final Logger LOG = LoggerFactory.getLogger(LastFailure.class);
+  private static final Logger LOG = Loggers.of(LastFailure.class);
   private static final ObjectReader READER =
       new ObjectMapper()
           .readerFor(LastFailure.class)

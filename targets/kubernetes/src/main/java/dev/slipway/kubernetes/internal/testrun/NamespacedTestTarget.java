@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.testrun;
 
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.internal.layout.NodeStorage;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.Deployment;
@@ -16,11 +17,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Launches the clusters of a test run in a Kubernetes cluster, each in its own namespace. */
 public final class NamespacedTestTarget implements TestTarget {
-  private static final Logger LOG = LoggerFactory.getLogger(NamespacedTestTarget.class);
+  private static final Logger LOG = Loggers.of(NamespacedTestTarget.class);
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofMinutes(1);
 
   private final ScheduledExecutorService heartbeats =

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.testrun;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NamespacesSpec;
@@ -27,14 +28,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The namespaces of one test run, one for each cluster. They are marked with the run and its
  * process, and get a heartbeat, so that a later run can find and remove those of crashed processes.
  */
 public final class TestNamespaces {
-  private static final Logger LOG = LoggerFactory.getLogger(TestNamespaces.class);
+  private static final Logger LOG = Loggers.of(TestNamespaces.class);
   private static final String RUN = "test.slipway.dev/run";
   private static final String REUSED = "reused";
 

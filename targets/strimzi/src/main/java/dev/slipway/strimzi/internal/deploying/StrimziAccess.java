@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -21,7 +22,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects this JVM to the brokers of a cluster: to external listeners at their addresses, and to
@@ -87,7 +87,7 @@ public final class StrimziAccess implements Access, AutoCloseable {
     try {
       return forwarded.open(listener, brokers, ForwardedPorts.namedPorts(plan, listener));
     } catch (PortsInUseException e) {
-      LoggerFactory.getLogger(StrimziAccess.class)
+      Loggers.of(StrimziAccess.class)
           .warn(
               "Cluster '{}', listener {}: The local ports {} are in use, so other ports are forwarded. Get them from bootstrapServers(...).",
               plan.name(),
