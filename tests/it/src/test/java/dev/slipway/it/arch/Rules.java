@@ -345,6 +345,7 @@ final class Rules {
                       BASE + "core.probe.SecurityRequests",
                       BASE + "core.probe.Pem",
                       BASE + "core.probe.ZooKeeperClient",
+                      BASE + "core.internal.log.Console",
                       BASE + "core.internal.version.Artifact",
                       BASE + "core.internal.version.KafkaJars",
                       // Only core is on the class paths of both a test and its child JVMs.
