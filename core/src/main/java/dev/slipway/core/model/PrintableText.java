@@ -21,7 +21,7 @@ public final class PrintableText {
       return escaped(text);
     }
     int end = Character.isHighSurrogate(text.charAt(MAX_LENGTH - 1)) ? MAX_LENGTH - 1 : MAX_LENGTH;
-    return escaped(text.substring(0, end)) + "… (" + text.length() + " characters)";
+    return escaped(text.substring(0, end)) + "... (" + text.length() + " characters)";
   }
 
   /**

@@ -28,7 +28,7 @@ class PrintableTextTest {
   @Test
   void truncatesLongText() {
     assertThat(PrintableText.of("a".repeat(199) + "\ud83d\ude80" + "b".repeat(1_000)))
-        .isEqualTo("a".repeat(199) + "… (1201 characters)");
+        .isEqualTo("a".repeat(199) + "... (1201 characters)");
     assertThat(PrintableText.of("a".repeat(200))).isEqualTo("a".repeat(200));
   }
 

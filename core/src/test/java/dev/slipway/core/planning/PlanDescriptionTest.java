@@ -18,7 +18,7 @@ class PlanDescriptionTest {
 
     assertThat(Planner.plan(spec, Samples.KUBERNETES).describe())
         .containsPattern("my\\.lines +one\\\\ntwo\\\\u200b +as specified\n")
-        .containsPattern("my\\.list +x{200}… \\(5000 characters\\) +as specified\n");
+        .containsPattern("my\\.list +x{200}\\.{3} \\(5000 characters\\) +as specified\n");
   }
 
   @Test
