@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A project of a user. The build has copied it to {@code target/projects}, and has installed the
@@ -24,9 +25,7 @@ record ConsumerProject(String name) {
 
   /** Runs {@code mvn test} with these arguments, and checks that it runs tests and they pass. */
   void test(String... arguments) throws IOException, InterruptedException {
-    List<String> all = new ArrayList<>(List.of("test"));
-    all.addAll(List.of(arguments));
-    assertThat(run(all, Map.of())).containsPattern("Tests run: [1-9]");
+    assertThat(run(testWith(arguments), Map.of())).containsPattern("Tests run: [1-9]");
   }
 
   Path folder() {
@@ -35,6 +34,20 @@ record ConsumerProject(String name) {
 
   /** Runs Maven, checks that it succeeds, and returns its output. */
   String run(List<String> arguments, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    return run(arguments, environment, 0);
+  }
+
+  /** Runs {@code mvn test} with these arguments, checks that it fails, and returns its output. */
+  String testExpectingFailure(String... arguments) throws IOException, InterruptedException {
+    return run(testWith(arguments), Map.of(), 1);
+  }
+
+  private static List<String> testWith(String... arguments) {
+    return Stream.concat(Stream.of("test"), Stream.of(arguments)).toList();
+  }
+
+  private String run(List<String> arguments, Map<String, String> environment, int exitCode)
       throws IOException, InterruptedException {
     Path folder = folder();
     Path log = folder.resolve("build.log");
@@ -62,7 +75,7 @@ record ConsumerProject(String name) {
       maven.destroyForcibly().waitFor();
     }
     String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-    assertThat(maven.exitValue()).as("exit code of %s:%n%s", command, output).isZero();
+    assertThat(maven.exitValue()).as("exit code of %s:%n%s", command, output).isEqualTo(exitCode);
     return output;
   }
 }

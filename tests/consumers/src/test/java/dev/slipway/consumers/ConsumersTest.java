@@ -1,6 +1,7 @@
 package dev.slipway.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestCluster;
@@ -8,15 +9,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the modules as they are installed, in projects with class paths of their own. */
 class ConsumersTest {
   private static final String ORDER_SERVICE = "order-service";
+  private static final String TEST_RUNNERS = "test-runners";
+  private static final String SUMMARY = "Cluster 'kafka' when the test failed";
 
   @Test
   @Tag("thorough")
@@ -85,6 +92,79 @@ class ConsumersTest {
       })
   void runsWithSimilarClassPathOf(ConsumerProject project) throws Exception {
     project.test();
+  }
+
+  @Repeat
+  @Tag("thorough")
+  @ParameterizedTest(name = "Surefire {0}, JUnit {1}: {2}")
+  @MethodSource("failingBuilds")
+  @ResourceLock(TEST_RUNNERS)
+  void failsBuildWithFailingTest(String surefire, String junit, String tests, List<String> output)
+      throws Exception {
+    assertThat(
+            new ConsumerProject(TEST_RUNNERS).testExpectingFailure(select(surefire, junit, tests)))
+        .contains(output);
+  }
+
+  static Stream<Arguments> failingBuilds() {
+    String fix = "fix: set the version of maven-surefire-plugin";
+    String mixed = "CityTest,FieldsTest,UnrelatedTest";
+    String counts = "Tests run: 5, Failures: 2, Errors: 1, Skipped: 0";
+    return Stream.of(
+        arguments(
+            "3.0.0-M4",
+            "5.14.5",
+            "InvalidSettingTest",
+            List.of(
+                "3.0.0-M4 can lose", "- consumer.InvalidSettingTest: ", "log.retention.ms", fix)),
+        arguments(
+            "3.0.0-M6",
+            "5.14.5",
+            "CityTest",
+            List.of(
+                "3.0.0-M6 can lose",
+                "- consumer.CityTest.failsWithUmlaut",
+                "- consumer.CityTest.failsWithLongMessage",
+                "but was: <Z\\u00fcrich>",
+                SUMMARY,
+                fix)),
+        arguments("2.22.2", "5.10.5", mixed, List.of(counts, "expected: <Bern>", "expected: <3>")),
+        arguments("3.7.0", "5.11.4", mixed, List.of(counts, "expected: <Bern>", SUMMARY)),
+        arguments(
+            "2.22.2",
+            "5.14.5",
+            "CityTest",
+            List.of("2.22.2 can't run the tests of JUnit 5.14.5", fix)),
+        arguments(
+            "2.22.2",
+            "5.8.2",
+            "CityTest#failsWithUmlaut",
+            List.of("Slipway doesn't support JUnit 5.8.2", "fix: import org.junit:junit-bom")));
+  }
+
+  @Repeat
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({"3.0.0-M4, 5.9.3", "3.0.0-M6, 5.14.5"})
+  @ResourceLock(TEST_RUNNERS)
+  void passesBuildWithOldSurefire(String surefire, String junit) throws Exception {
+    new ConsumerProject(TEST_RUNNERS).test(select(surefire, junit, "FieldsTest"));
+  }
+
+  private static String[] select(String surefire, String junit, String tests) {
+    return new String[] {
+      "-Dsurefire.version=" + surefire, "-Djunit.version=" + junit, "-Dtest=" + tests
+    };
+  }
+
+  @Test
+  @Repeat
+  @Tag("thorough")
+  void runsAndSummarizesWithOldestSpringBoot() throws Exception {
+    assertThat(new ConsumerProject("spring-boot-3.4").testExpectingFailure())
+        .containsPattern("(?m)Tests run: ([2-9]|\\d\\d+), Failures: 1, Errors: 0, Skipped: 0$")
+        .contains("FailingTest.expectsAnotherGreeting", SUMMARY)
+        .doesNotContain("NoSuchMethodError", "NoClassDefFoundError");
   }
 
   @Test
