@@ -14,8 +14,8 @@ public interface ClusterPage extends AutoCloseable {
   String url();
 
   /**
-   * Shows buttons that stop, kill, pause and start nodes. Embedded clusters and those of JUnit
-   * tests have them anyway.
+   * Shows buttons that stop, kill, pause and start nodes, and that inject network faults if the
+   * cluster has proxies for these. Embedded clusters and those of JUnit tests have them anyway.
    */
   void enableFaults();
 

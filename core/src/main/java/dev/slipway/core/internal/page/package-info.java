@@ -1,7 +1,13 @@
 /** Contributions of other modules to the web page of a cluster. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.page.*", "dev.slipway.testkit.*"})
+    consumers = {
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.page.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.testkit.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.page;
 
