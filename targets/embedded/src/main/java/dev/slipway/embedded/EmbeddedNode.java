@@ -45,6 +45,7 @@ public final class EmbeddedNode implements ClusterNode {
 
   private volatile @Nullable NodeFailure failure;
   private volatile boolean killed;
+  private volatile boolean starting;
 
   /** Creates a node in the given state. */
   EmbeddedNode(NodeDescriptor node, NodeProcessSupervisor host, State state, Timeout limit) {
@@ -202,7 +203,11 @@ public final class EmbeddedNode implements ClusterNode {
   CompletableFuture<@Nullable Void> begin() {
     failure = null;
     killed = false;
-    return host.start(node).thenRun(() -> state = State.RUNNING);
+    CompletableFuture<@Nullable Void> started = host.start(node);
+    starting = true;
+    return started
+        .thenRun(() -> state = State.RUNNING)
+        .whenComplete((done, error) -> starting = false);
   }
 
   CompletableFuture<@Nullable Void> end() {
@@ -218,20 +223,23 @@ public final class EmbeddedNode implements ClusterNode {
   }
 
   ClusterStatus.NodeStatus status(ClusterPlan plan) {
-    State now = state;
+    boolean isStarting = starting;
+    State now = isStarting ? State.RUNNING : state;
     String problem =
-        switch (now) {
-          case STOPPED -> failure().map(NodeFailure::reason).orElse(killed ? "killed" : "");
-          case PAUSED -> "";
-          case RUNNING ->
-              role() == NodeRole.ZOOKEEPER
-                  ? quorumProblem(
-                      plan.servers().stream()
-                          .filter(server -> server.id() == id())
-                          .findFirst()
-                          .orElseThrow())
-                  : "";
-        };
+        isStarting
+            ? "not ready yet"
+            : switch (now) {
+              case STOPPED -> failure().map(NodeFailure::reason).orElse(killed ? "killed" : "");
+              case PAUSED -> "";
+              case RUNNING ->
+                  role() == NodeRole.ZOOKEEPER
+                      ? quorumProblem(
+                          plan.servers().stream()
+                              .filter(server -> server.id() == id())
+                              .findFirst()
+                              .orElseThrow())
+                      : "";
+            };
     boolean hasOwnProcess = host.nodes().size() == 1;
     return new ClusterStatus.NodeStatus(
         this, now, problem, hasOwnProcess, hasOwnProcess && !OperatingSystem.isWindows());
