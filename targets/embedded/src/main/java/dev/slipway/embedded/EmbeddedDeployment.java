@@ -308,7 +308,7 @@ public final class EmbeddedDeployment implements Deployment {
 
   @Override
   public ClusterPage page() {
-    ClusterPage opened = page.get(this, this::status);
+    ClusterPage opened = page.get(this, new EmbeddedPageSource(this, runtime.proxies()));
     opened.enableFaults();
     return opened;
   }

@@ -94,6 +94,10 @@ public final class BrokerProxy implements BrokerNetwork, AutoCloseable {
     return !fault.equals(NetworkFault.NONE);
   }
 
+  NetworkFault fault() {
+    return fault;
+  }
+
   @Override
   public void close() {
     listeners.forEach(ProxyConnection::closeQuietly);

@@ -46,6 +46,11 @@ public final class ClusterProxies implements AutoCloseable {
     return Optional.ofNullable(proxies.get(broker));
   }
 
+  /** Describes the fault of a broker's proxy; empty if there is none. */
+  public Optional<String> describeFault(int broker) {
+    return Optional.ofNullable(proxies.get(broker)).flatMap(proxy -> proxy.fault().describe());
+  }
+
   /** Returns a value of the setting {@code listeners} with the ports that the broker binds. */
   private String bound(String listeners) {
     return Pattern.compile("(?<=:)\\d+(?=,|$)")

@@ -27,8 +27,13 @@ public final class LogTail {
 
   /** Returns the last lines, or one line with the reason why the log can't be read. */
   public static List<String> of(Path log) {
+    return of(log, MAX_LINES);
+  }
+
+  /** Returns at most this many of the last lines, like {@link #of(Path)}. */
+  public static List<String> of(Path log, int max) {
     List<String> lines = end(log);
-    return lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
+    return lines.subList(Math.max(0, lines.size() - max), lines.size());
   }
 
   /** Returns the last error in the last part of the log, without time and thread. */
