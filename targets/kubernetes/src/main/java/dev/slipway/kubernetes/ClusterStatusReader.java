@@ -1,7 +1,9 @@
 package dev.slipway.kubernetes;
 
+import dev.slipway.core.internal.page.PageSource;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.ClusterStatus.NodeStatus;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -11,21 +13,28 @@ import dev.slipway.kubernetes.internal.call.HolderSteps;
 import dev.slipway.kubernetes.internal.node.ServerPod;
 import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.pods.PodLog;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Reads the status of a cluster from its pods and its Lease. It follows later deployments, also
  * those of other processes.
  */
-record ClusterStatusReader(TargetContext target) {
+record ClusterStatusReader(
+    TargetContext target, Supplier<Optional<VerificationReport>> verification)
+    implements PageSource {
 
-  ClusterStatus read(Optional<VerificationReport> verification) {
+  @Override
+  public ClusterStatus get() {
     ClusterPlan plan = new StateReader(target).plan();
     Map<String, Pod> pods = new ManagedStatusReader(target).pods(plan);
     Map<String, String> problems = new HashMap<>();
@@ -51,7 +60,35 @@ record ClusterStatusReader(TargetContext target) {
                     false))
             .toList(),
         steps.completed(),
-        steps.remaining(),
-        verification);
+        // A change holds the Lease before it knows its steps.
+        steps.isAlive() && steps.completed().isEmpty() && steps.remaining().isEmpty()
+            ? List.of("prepare the change")
+            : steps.remaining(),
+        verification.get());
+  }
+
+  @Override
+  public Optional<String> unfinishedChange() {
+    return target
+        .cluster()
+        .state(target.client())
+        .filter(ClusterState::isUnfinished)
+        .map(unfinished -> new ManagedStatusReader(target).read())
+        .filter(status -> status.phase() == ManagedClusterStatus.Phase.FAILED)
+        .flatMap(ManagedClusterStatus::lastFailure)
+        .map(ManagedClusterStatus.Failure::message);
+  }
+
+  @Override
+  public List<String> logLines(ClusterPlan plan, ClusterNode node, int max) {
+    return PodLog.tail(
+        target.client(), PodNames.namespace(plan, node.role()), node.name(), node.role(), max);
+  }
+
+  @Override
+  public Optional<String> logLocation(ClusterPlan plan, ClusterNode node) {
+    return Optional.of(
+        "kubectl logs -n %s %s -c %s"
+            .formatted(PodNames.namespace(plan, node.role()), node.name(), node.role().word()));
   }
 }

@@ -442,8 +442,7 @@ public final class KubernetesDeployment implements Deployment {
 
   @Override
   public ClusterPage page() {
-    ClusterStatusReader status = new ClusterStatusReader(target);
-    return page.get(this, () -> status.read(lastVerification));
+    return page.get(this, new ClusterStatusReader(target, () -> lastVerification));
   }
 
   /**

@@ -250,7 +250,8 @@ public final class StrimziDeployment implements Deployment {
 
   @Override
   public ClusterPage page() {
-    return page.get(this, () -> new StatusReader(target, plan()).read(lastVerification));
+    return page.get(
+        this, new StrimziPageSource(() -> new StatusReader(target, plan()).read(lastVerification)));
   }
 
   /**
