@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -38,8 +37,9 @@ final class CountsView {
   }
 
   /**
-   * Returns the numbers by topic. A partition without a leader has its last known number. A topic
-   * is left out if the number of one of its partitions was never known.
+   * Returns the numbers by topic. A partition whose leader doesn't respond has its last known
+   * number, and makes the number of its topic old. A topic is left out if the number of one of its
+   * partitions was never known.
    */
   Map<String, Object> read() {
     TopicsView.Offsets offsets = topics.offsets();
@@ -61,6 +61,10 @@ final class CountsView {
             Map.of(
                 "records",
                 known.stream().mapToLong(Log::offsets).sum(),
+                "end",
+                known.stream().mapToLong(log -> log.end).sum(),
+                "old",
+                known.stream().anyMatch(log -> log.isOld),
                 "exact",
                 known.stream()
                     .allMatch(
@@ -70,7 +74,7 @@ final class CountsView {
     return counts;
   }
 
-  /** Takes over the end offsets, and returns the partitions that have records and a leader. */
+  /** Takes over the end offsets, and returns the partitions that have records and a current end. */
   private Map<TopicPartition, Log> update(TopicsView.Offsets offsets) {
     Map<String, Uuid> ids = offsets.ids();
     for (TopicPartition partition : List.copyOf(logs.keySet())) {
@@ -87,7 +91,8 @@ final class CountsView {
               logs.computeIfAbsent(
                   partition, first -> new Log(Objects.requireNonNull(ids.get(partition.topic()))));
           log.end = end;
-          if (log.offsets() > 0 && offsets.withLeader().contains(partition)) {
+          log.isOld = !offsets.current().contains(partition);
+          if (log.offsets() > 0 && !log.isOld) {
             readable.put(partition, log);
           }
         });
@@ -95,17 +100,11 @@ final class CountsView {
   }
 
   private void readStarts(Map<TopicPartition, Log> readable) {
-    ListOffsetsResult starts =
-        clients
-            .admin()
-            .listOffsets(
-                readable.keySet().stream()
-                    .collect(
-                        Collectors.toMap(
-                            partition -> partition, partition -> OffsetSpec.earliest())));
-    readable.forEach((partition, log) ->
-        PageClients.ifAvailable(starts.partitionResult(partition))
-            .ifPresent(start -> log.start = start.offset()));
+    Map<TopicPartition, Long> starts = clients.offsets(readable.keySet(), OffsetSpec.earliest());
+    readable.forEach((partition, log) -> {
+      log.start = starts.getOrDefault(partition, log.start);
+      log.isOld = !starts.containsKey(partition);
+    });
   }
 
   /** Checks the producers of the partitions that have grown. */
@@ -160,6 +159,9 @@ final class CountsView {
     private long plainUntil;
 
     private boolean hasMarkers;
+
+    /** Whether an offset is from an earlier read. */
+    private boolean isOld;
 
     Log(Uuid topicId) {
       this.topicId = topicId;

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -38,12 +39,17 @@ final class EventStream {
   }
 
   /**
-   * Publishes the reason why a value can't be read. Browsers keep the former one.
+   * Publishes the reason why a value can't be read, with the former value if there is one.
    *
    * @param isTemporary whether this only follows from a broker that is down
    */
   synchronized void publishError(String name, String reason, boolean isTemporary) {
-    latest.put(name, Map.of("name", name, isTemporary ? "stale" : "error", reason));
+    Map<String, Object> event =
+        new HashMap<>(Map.of("name", name, isTemporary ? "stale" : "error", reason));
+    Optional.ofNullable(latest.get(name))
+        .map(former -> former.get("value"))
+        .ifPresent(value -> event.put("value", value));
+    latest.put(name, event);
     notifyAll();
   }
 

@@ -1,7 +1,6 @@
 package dev.slipway.page;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +8,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * The latest records of all topics, the last added first. They are kept whole, so that they can be
+ * The latest records of all topics, the latest first. They are kept whole, so that they can be
  * searched and opened after a test has deleted its topics. For use by several threads.
  */
 final class LatestRecords {
@@ -20,20 +19,28 @@ final class LatestRecords {
   private static final int MAX_TEXT_LENGTH = 256;
 
   private final RecordText texts;
-  private final Deque<Entry> entries = new ArrayDeque<>();
+  private final List<Entry> entries = new ArrayList<>();
 
   LatestRecords(RecordText texts) {
     this.texts = texts;
   }
 
-  void add(ConsumerRecord<byte[], byte[]> record) {
-    Entry entry = new Entry(record, size(record), texts.of(record, "", MAX_TEXT_LENGTH));
-    synchronized (this) {
-      entries.addFirst(entry);
-      while (entries.size() > MAX_RECORDS
-          || (entries.size() > 1 && entries.stream().mapToLong(Entry::bytes).sum() > MAX_BYTES)) {
-        entries.removeLast();
-      }
+  /** Adds a record that was written at a time, unless it is too old to be among the latest. */
+  void add(ConsumerRecord<byte[], byte[]> record, long time) {
+    if (position(time) < MAX_RECORDS) {
+      insert(new Entry(record, time, size(record), texts.of(record, "", MAX_TEXT_LENGTH)));
+    }
+  }
+
+  private synchronized int position(long time) {
+    return (int) entries.stream().takeWhile(entry -> entry.time() > time).count();
+  }
+
+  private synchronized void insert(Entry entry) {
+    entries.add(position(entry.time()), entry);
+    while (entries.size() > MAX_RECORDS
+        || (entries.size() > 1 && entries.stream().mapToLong(Entry::bytes).sum() > MAX_BYTES)) {
+      entries.remove(entries.size() - 1);
     }
   }
 
@@ -69,5 +76,5 @@ final class LatestRecords {
   }
 
   private record Entry(
-      ConsumerRecord<byte[], byte[]> record, long bytes, Map<String, Object> fields) {}
+      ConsumerRecord<byte[], byte[]> record, long time, long bytes, Map<String, Object> fields) {}
 }

@@ -1,5 +1,6 @@
 package dev.slipway.page;
 
+import dev.slipway.core.internal.page.PageSource;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.BrokersUnavailableException;
@@ -9,16 +10,22 @@ import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -26,18 +33,19 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the Kafka clients of a page when they are first needed. */
-final class PageClients {
+/** Creates the Kafka clients of a page when they are first needed. They bypass network faults. */
+final class PageClients implements AutoCloseable {
   private static final int REQUEST_MILLIS = 2_000;
 
   private final Deployment deployment;
-  private final boolean hasQuorum;
+  private final PageSource source;
   private @Nullable Admin admin;
+  private boolean hasQuorum;
   private boolean closed;
 
-  PageClients(Deployment deployment) {
+  PageClients(Deployment deployment, PageSource source) {
     this.deployment = deployment;
-    this.hasQuorum = deployment.plan().usesKraft(NodeRole.BROKER);
+    this.source = source;
   }
 
   synchronized Admin admin() {
@@ -45,6 +53,7 @@ final class PageClients {
       throw new IllegalStateException("the page is closed");
     }
     if (admin == null) {
+      hasQuorum = deployment.plan().usesKraft(NodeRole.BROKER);
       admin = KafkaRequests.open(settings()).admin();
     }
     return admin;
@@ -53,6 +62,20 @@ final class PageClients {
   /** Returns the admin client, which itself ends each request at its time limit. */
   KafkaRequests kafka() {
     return KafkaRequests.of(admin()).within(Deadline.never());
+  }
+
+  /** Reads one offset of each partition, and leaves out those whose leader doesn't respond. */
+  Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which) {
+    ListOffsetsResult result =
+        admin()
+            .listOffsets(
+                partitions.stream()
+                    .collect(Collectors.toMap(partition -> partition, partition -> which)));
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    partitions.forEach(partition ->
+        ifAvailable(result.partitionResult(partition))
+            .ifPresent(found -> offsets.put(partition, found.offset())));
+    return offsets;
   }
 
   /** Returns a consumer that joins no group and creates no topic. */
@@ -75,10 +98,12 @@ final class PageClients {
         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
   }
 
-  boolean hasQuorum() {
+  /** Checks whether the brokers used KRaft when the admin client was opened. */
+  synchronized boolean hasQuorum() {
     return hasQuorum;
   }
 
+  /** Returns a producer without retries, which would hide the reason of a refusal. */
   Producer<String, String> newProducer() {
     Map<String, Object> settings = settings();
     settings.putAll(
@@ -87,8 +112,18 @@ final class PageClients {
             0,
             "max.block.ms",
             2 * REQUEST_MILLIS,
+            "acks",
+            "all",
+            "enable.idempotence",
+            false,
+            "retries",
+            0,
+            "max.request.size",
+            2 << 20,
+            "request.timeout.ms",
+            4 * REQUEST_MILLIS,
             "delivery.timeout.ms",
-            4 * REQUEST_MILLIS));
+            5 * REQUEST_MILLIS));
     return KafkaClients.making(
         () -> new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer()));
   }
@@ -104,7 +139,7 @@ final class PageClients {
    * Describes a failure. The messages of Kafka's clients about timeouts name only their own
    * internals.
    */
-  static String reason(Exception failure) {
+  static String reason(Throwable failure) {
     Throwable cause = KafkaErrors.root(Objects.requireNonNullElse(failure.getCause(), failure));
     return cause instanceof TimeoutException || cause instanceof DisconnectException
         ? "A broker doesn't respond."
@@ -112,7 +147,8 @@ final class PageClients {
   }
 
   private Map<String, Object> settings() {
-    Map<String, Object> settings = deployment.clientSettings();
+    Map<String, Object> settings =
+        source.settingsWithoutProxies().orElseGet(deployment::clientSettings);
     settings.putAll(
         Map.of(
             "client.id",
@@ -130,7 +166,9 @@ final class PageClients {
     return settings;
   }
 
-  synchronized void closeAdmin() {
+  /** Closes the admin client. The callers close consumers and producers. */
+  @Override
+  public synchronized void close() {
     closed = true;
     if (admin != null) {
       admin.close(Duration.ZERO);

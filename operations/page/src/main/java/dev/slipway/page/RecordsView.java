@@ -1,12 +1,16 @@
 package dev.slipway.page;
 
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -23,8 +27,11 @@ final class RecordsView {
   private final PageClients clients;
   private final TopicsView topics;
   private final LatestRecords latest;
-  private final Map<TopicPartition, Long> positions = new HashMap<>();
+  private final long opened = System.currentTimeMillis();
+  private final Map<TopicPartition, Log> logs = new HashMap<>();
   private final Map<String, Uuid> ids = new HashMap<>();
+  private TopicsView.Offsets offsets = TopicsView.Offsets.unread();
+  private List<Log> assigned = List.of();
   private @Nullable Consumer<byte[], byte[]> consumer;
 
   RecordsView(PageClients clients, TopicsView topics, LatestRecords latest) {
@@ -33,23 +40,52 @@ final class RecordsView {
     this.topics = topics;
   }
 
-  List<Map<String, Object>> read() {
-    TopicsView.Offsets offsets = topics.offsets();
-    removeReplaced(offsets.ids());
-    Map<TopicPartition, Long> ends =
-        offsets.ends().entrySet().stream()
-            .filter(end -> end.getValue() > 0 && !TopicsView.isInternal(end.getKey().topic()))
-            .limit(MAX_PARTITIONS)
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    positions.keySet().retainAll(ends.keySet());
-    if (!ends.isEmpty()) {
-      List<ConsumerRecord<byte[], byte[]>> arrived = new ArrayList<>();
-      assign(ends).poll(Duration.ofMillis(100)).forEach(arrived::add);
-      // Producers choose timestamps, so these order only the records of one read.
-      arrived.sort(Comparator.comparingLong(ConsumerRecord::timestamp));
-      arrived.forEach(this::add);
+  /**
+   * Returns the latest records, with the numbers of the partitions that aren't read yet, that can't
+   * be read, and that exceed the limit.
+   */
+  Map<String, Object> read() {
+    TopicsView.Offsets present = topics.offsets();
+    if (present.version() != offsets.version()) {
+      update(present);
+      assign();
+      offsets = present;
     }
-    return latest.containing(new SearchText(""));
+    if (!assigned.isEmpty()) {
+      poll();
+    }
+    return Map.of(
+        "records",
+        latest.containing(new SearchText("")),
+        "loading",
+        !offsets.isRead() || assigned.stream().anyMatch(log -> isCurrent(log) && !log.isLoaded),
+        "unavailable",
+        logs.values().stream().filter(log -> !isCurrent(log)).count(),
+        "omitted",
+        logs.values().stream().filter(log -> log.end > 0).count() - assigned.size());
+  }
+
+  private boolean isCurrent(Log log) {
+    return offsets.current().contains(log.partition);
+  }
+
+  /** Takes over the partitions and their ends. */
+  private void update(TopicsView.Offsets present) {
+    removeReplaced(present.ids());
+    Set<TopicPartition> partitions = new HashSet<>();
+    for (TopicDescription topic : present.topics()) {
+      if (!TopicsView.isInternal(topic.name())) {
+        partitions.addAll(TopicReader.partitions(topic.name(), topic.partitions().size()));
+      }
+    }
+    logs.keySet().retainAll(partitions);
+    for (TopicPartition partition : partitions) {
+      Log log = logs.computeIfAbsent(partition, first -> new Log(first, offsets.isRead()));
+      Long end = present.ends().get(partition);
+      if (end != null) {
+        log.setEnd(end, present.version());
+      }
+    }
   }
 
   /** Removes what was read of topics that were deleted and created again. */
@@ -57,38 +93,116 @@ final class RecordsView {
     present.forEach((topic, id) -> {
       Uuid former = ids.put(topic, id);
       if (former != null && !former.equals(id)) {
-        positions.keySet().removeIf(partition -> partition.topic().equals(topic));
+        logs.keySet().removeIf(partition -> partition.topic().equals(topic));
         latest.remove(topic);
       }
     });
     ids.keySet().retainAll(present.keySet());
   }
 
-  private Consumer<byte[], byte[]> assign(Map<TopicPartition, Long> ends) {
-    Consumer<byte[], byte[]> reader = consumer == null ? clients.newConsumer(true) : consumer;
-    consumer = reader;
-    if (!reader.assignment().equals(ends.keySet())) {
-      reader.assign(ends.keySet());
+  /** Assigns the partitions that have grown last, and skips all but their latest records. */
+  private void assign() {
+    Set<Log> former = new HashSet<>(assigned);
+    assigned =
+        logs.values().stream()
+            .filter(log -> log.end > 0)
+            .sorted(Comparator.<Log>comparingLong(log -> log.grownIn).reversed())
+            .limit(MAX_PARTITIONS)
+            .toList();
+    if (assigned.isEmpty()) {
+      return;
     }
-    ends.forEach((partition, end) -> {
-      long first = Math.max(0, end - LatestRecords.MAX_RECORDS);
-      if (positions.getOrDefault(partition, -1L) < first) {
-        reader.seek(partition, first);
-        positions.put(partition, first);
+    Consumer<byte[], byte[]> reader = reader();
+    Set<TopicPartition> partitions =
+        assigned.stream().map(log -> log.partition).collect(Collectors.toSet());
+    if (!reader.assignment().equals(partitions)) {
+      reader.assign(partitions);
+    }
+    for (Log log : assigned) {
+      long first = Math.max(log.position, log.end - LatestRecords.MAX_RECORDS);
+      if (first > log.position || !former.contains(log)) {
+        reader.seek(log.partition, first);
+        log.position = first;
       }
-    });
-    return reader;
+    }
   }
 
-  private void add(ConsumerRecord<byte[], byte[]> record) {
-    positions.merge(
-        new TopicPartition(record.topic(), record.partition()), record.offset() + 1, Math::max);
-    latest.add(record);
+  private void poll() {
+    Consumer<byte[], byte[]> reader = reader();
+    for (ConsumerRecord<byte[], byte[]> record : reader.poll(Duration.ofMillis(100))) {
+      Log log =
+          Objects.requireNonNull(logs.get(new TopicPartition(record.topic(), record.partition())));
+      log.position = record.offset() + 1;
+      log.time = Math.max(log.time, arrival(record, log));
+      latest.add(record, log.time);
+    }
+    for (Log log : assigned) {
+      // Transactions and compaction can leave no record at the last offsets.
+      log.isLoaded =
+          log.isLoaded
+              || log.position >= log.firstEnd
+              || (isCurrent(log) && reader.currentLag(log.partition).orElse(1) <= 0);
+    }
+  }
+
+  /**
+   * Estimates when a record was written. That is its timestamp, unless its producer has chosen one
+   * that is known to be wrong.
+   */
+  private long arrival(ConsumerRecord<?, ?> record, Log log) {
+    if (record.offset() < log.firstEnd) {
+      return Math.min(record.timestamp(), opened);
+    }
+    long now = System.currentTimeMillis();
+    return record.timestamp() < opened ? now : Math.min(record.timestamp(), now);
+  }
+
+  private Consumer<byte[], byte[]> reader() {
+    if (consumer == null) {
+      consumer = clients.newConsumer(true);
+    }
+    return consumer;
   }
 
   void close() {
     if (consumer != null) {
       consumer.close(Duration.ZERO);
+    }
+  }
+
+  /** The progress in one partition. */
+  private static final class Log {
+    private final TopicPartition partition;
+
+    /** The end when the page was opened; -1 until it is known. */
+    private long firstEnd;
+
+    private long end;
+
+    /** The version of the offsets in which the end has changed last. */
+    private long grownIn;
+
+    private long position;
+
+    /** The estimated time of the last record that was read. */
+    private long time = Long.MIN_VALUE;
+
+    /** Whether the records before the first end are read. */
+    private boolean isLoaded;
+
+    Log(TopicPartition partition, boolean isNew) {
+      this.partition = partition;
+      this.firstEnd = isNew ? 0 : -1;
+    }
+
+    void setEnd(long next, long version) {
+      if (firstEnd < 0) {
+        firstEnd = next;
+      }
+      if (next != end) {
+        end = next;
+        grownIn = version;
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.page;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.slipway.core.internal.page.PageSource;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.target.ClusterPage;
@@ -8,38 +9,48 @@ import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The page of one cluster: its files, its events and its actions. */
 final class ServedPage implements ClusterPage {
-  private static final Map<String, String> FILES =
-      Map.of("index.html", "text/html", "page.css", "text/css", "page.js", "text/javascript");
+  /** The names of the files that may be served. */
+  private static final Pattern FILE = Pattern.compile("[a-z]+\\.(html|css|js)");
 
   private final Deployment deployment;
+  private final PageSource source;
+  private final NodeActions nodeActions;
   private final StatusView status;
   private final EventStream events = new EventStream();
   private final Holds holds = new Holds(events);
+  private final RunningActions actions;
   private final RecordText texts;
   private final LoopbackServer server;
   private @Nullable ClusterPoller poller;
 
   ServedPage(Deployment deployment, Supplier<ClusterStatus> status) {
     this.deployment = deployment;
+    this.source = PageSource.of(status);
     this.texts = new RecordText(deployment);
-    this.status = new StatusView(deployment, status);
+    this.nodeActions = new NodeActions(deployment, source);
+    this.status = new StatusView(deployment, source, nodeActions);
+    this.actions = new RunningActions(events, this.status::masked);
     this.server = new LoopbackServer(this::get, this::post, this.status::masked);
   }
 
   private void get(String path, HttpExchange exchange) throws IOException {
-    String file = path.isEmpty() ? "index.html" : path;
-    String type = FILES.get(file);
-    if (type != null) {
-      try (InputStream content = ServedPage.class.getResourceAsStream(file)) {
-        LoopbackServer.respond(exchange, type, content.readAllBytes());
+    Matcher file = FILE.matcher(path.isEmpty() ? "index.html" : path);
+    if (file.matches()) {
+      try (InputStream content = ServedPage.class.getResourceAsStream(file.group())) {
+        if (content == null) {
+          throw new NoSuchElementException("no such file");
+        }
+        String type = file.group(1).equals("js") ? "javascript" : file.group(1);
+        LoopbackServer.respond(exchange, "text/" + type, content.readAllBytes());
       }
     } else if (path.equals("events")) {
       try {
@@ -47,11 +58,6 @@ final class ServedPage implements ClusterPage {
       } finally {
         updatePoller();
       }
-    } else if (path.startsWith("log/")) {
-      LoopbackServer.respond(
-          exchange,
-          "text/plain",
-          status.log(path.substring("log/".length())).getBytes(StandardCharsets.UTF_8));
     } else {
       events.respond(
           exchange, query(path, TopicRequests.fields(exchange.getRequestURI().getRawQuery())));
@@ -59,12 +65,13 @@ final class ServedPage implements ClusterPage {
   }
 
   private Object query(String path, Map<String, String> query) {
-    TopicRequests requests = new TopicRequests(deployment, texts);
+    TopicRequests requests = new TopicRequests(this::newClients, texts);
     return switch (path) {
       case "latest" -> Map.of("records", latest().containing(TopicRequests.text(query)));
       case "records" -> requests.records(query);
       case "record" -> requests.record(query, latest());
       case "topic" -> requests.details(query);
+      case "log" -> status.log(query.getOrDefault("node", ""));
       default -> throw new NoSuchElementException("no such file");
     };
   }
@@ -73,19 +80,32 @@ final class ServedPage implements ClusterPage {
     return poller == null ? new LatestRecords(texts) : poller.latest();
   }
 
+  private PageClients newClients() {
+    return new PageClients(deployment, source);
+  }
+
   private void post(String path, HttpExchange exchange) throws IOException {
+    Map<String, Object> result = Map.of();
     switch (path) {
-      case "verify" -> status.verify();
-      case "send" -> {
-        if (!status.allowsChanges()) {
-          throw new NoSuchElementException("Records can be sent only to the clusters of tests.");
-        }
-        new TopicRequests(deployment, texts).send(exchange.getRequestBody());
-      }
+      case "send" -> result = send(exchange.getRequestBody());
+      case "verify" -> actions.start("verification", "verify", status::verify);
       case "continue" -> holds.release();
-      default -> status.act(path.replaceFirst("/.*", ""), path.substring(path.indexOf('/') + 1));
+      default -> {
+        String action = path.replaceFirst("/.*", "");
+        String node = path.substring(path.indexOf('/') + 1);
+        actions.start("node " + node, action, nodeActions.find(action, status.find(node)));
+      }
     }
-    LoopbackServer.respond(exchange, "text/plain", new byte[0]);
+    events.respond(exchange, result);
+  }
+
+  private Map<String, Object> send(InputStream form) throws IOException {
+    if (!nodeActions.isEnabled()) {
+      throw new NoSuchElementException("Records can be sent only to the clusters of tests.");
+    }
+    try (PageClients clients = newClients()) {
+      return new RecordSender(clients).send(form);
+    }
   }
 
   /** Starts to read the cluster for the first browser, and stops after the last one. */
@@ -96,7 +116,18 @@ final class ServedPage implements ClusterPage {
         poller = null;
       }
     } else if (poller == null) {
-      poller = new ClusterPoller(deployment, texts, status, events);
+      poller =
+          new ClusterPoller(
+              newClients(), new ListenersView(deployment), texts, status, events, this::replace);
+    }
+  }
+
+  /** Starts to read with new clients. */
+  private synchronized void replace(ClusterPoller outdated) {
+    if (outdated.equals(poller)) {
+      outdated.close();
+      poller = null;
+      updatePoller();
     }
   }
 
@@ -107,7 +138,7 @@ final class ServedPage implements ClusterPage {
 
   @Override
   public void enableFaults() {
-    status.enableFaults();
+    nodeActions.enable();
   }
 
   @Override
@@ -131,6 +162,7 @@ final class ServedPage implements ClusterPage {
       events.close();
       updatePoller();
       server.close();
+      actions.close();
     }
   }
 

@@ -1,9 +1,12 @@
 package dev.slipway.page;
 
+import dev.slipway.core.internal.page.PageSource;
 import dev.slipway.core.internal.text.BrokerSubject;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.VerificationReport;
@@ -13,7 +16,6 @@ import dev.slipway.core.target.ClusterStatus.NodeStatus;
 import dev.slipway.core.target.Deployment;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,39 +23,29 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads nodes, listeners, logs, steps and the last verification from the deployment, and runs the
- * actions on its nodes.
- */
+/** Reads the nodes, their logs, the steps and the last verification from the deployment. */
 final class StatusView {
+  private static final int MAX_LOG_LINES = 200;
+
   private final Deployment deployment;
 
   /** The plan when the page was opened. Asking the deployment again costs a request. */
   private final ClusterPlan opened;
 
-  private final Supplier<ClusterStatus> source;
+  private final PageSource source;
+  private final NodeActions actions;
   private volatile @Nullable ClusterStatus last;
   private volatile Optional<VerificationReport> ownVerification = Optional.empty();
-  private volatile boolean faults;
   private @Nullable SeenVerification seen;
 
-  StatusView(Deployment deployment, Supplier<ClusterStatus> source) {
+  StatusView(Deployment deployment, PageSource source, NodeActions actions) {
     this.deployment = deployment;
     this.opened = deployment.plan();
     this.source = source;
-  }
-
-  void enableFaults() {
-    faults = true;
-  }
-
-  boolean allowsChanges() {
-    return faults;
+    this.actions = actions;
   }
 
   Map<String, Object> read() {
@@ -85,12 +77,11 @@ final class StatusView {
         .verification()
         .or(() -> ownVerification)
         .ifPresent(report -> view.put("verification", verification(report, status)));
-    view.put("writable", faults);
+    view.put("writable", actions.isEnabled());
     view.put("voters", plan.voters().stream().map(VoterPlan::id).toList());
-    view.put(
-        "outdated",
-        plan.brokers().size() != opened.brokers().size()
-            || !plan.listeners().equals(opened.listeners()));
+    if (status.remainingSteps().isEmpty()) {
+      source.unfinishedChange().ifPresent(reason -> view.put("unfinished", masked(reason)));
+    }
     return view;
   }
 
@@ -107,22 +98,35 @@ final class StatusView {
         status.state().name().toLowerCase(Locale.ROOT),
         "problem",
         masked(status.problem()),
+        "fault",
+        fault(node),
         "actions",
-        List.copyOf(actions(status).keySet()));
+        List.copyOf(actions.ofProcess(status).keySet()),
+        "networkActions",
+        List.copyOf(actions.ofNetwork(node).keySet()));
+  }
+
+  private String fault(ClusterNode node) {
+    return node.role() == NodeRole.BROKER ? source.networkFault(node.id()).orElse("") : "";
   }
 
   /**
-   * Describes a verification, with the time at which it was first seen, and whether a node has
-   * changed since.
+   * Describes a verification, with the time at which it was first seen, and whether the cluster has
+   * changed since. One that the page hasn't run may also be older than a fault that was there when
+   * it was first seen.
    */
   private synchronized Map<String, Object> verification(
       VerificationReport report, ClusterStatus status) {
-    List<ClusterNode.State> states = status.nodes().stream().map(NodeStatus::state).toList();
+    Conditions now =
+        new Conditions(
+            status.nodes().stream().map(NodeStatus::state).toList(),
+            status.nodes().stream().map(node -> fault(node.node())).toList(),
+            !status.remainingSteps().isEmpty());
     if (seen == null || !seen.report().equals(report)) {
-      seen = new SeenVerification(report, System.currentTimeMillis(), states, false);
+      seen = new SeenVerification(report, System.currentTimeMillis(), now, false);
     }
-    if (!seen.states().equals(states)) {
-      seen = new SeenVerification(report, seen.time(), states, true);
+    if (!seen.conditions().equals(now)) {
+      seen = new SeenVerification(report, seen.time(), now, true);
     }
     SeenVerification known = seen;
 
@@ -146,55 +150,20 @@ final class StatusView {
         "time",
         known.time(),
         "outdated",
-        known.isOutdated());
+        known.isOutdated(),
+        "doubtful",
+        report.passed() && !now.areNormal() && !ownVerification.equals(Optional.of(report)));
   }
 
-  List<Map<String, String>> listeners() {
-    return deployment.plan().listeners().stream()
-        .map(listener ->
-            Map.of(
-                "name",
-                listener.kafkaName(),
-                "protocol",
-                listener.security().protocol(),
-                "route",
-                listener.port() == 0 || listener.opensOutside()
-                    ? "from here"
-                    : "through a forwarded port",
-                "addresses",
-                deployment.bootstrapServers(listener.name()),
-                "settings",
-                new TreeMap<>(settings(listener.name()))
-                    .entrySet().stream()
-                        .map(setting -> property(setting.getKey(), setting.getValue().toString()))
-                        .collect(Collectors.joining("\n"))))
-        .toList();
-  }
-
-  /** Returns the settings for a listener, without credentials if a user has its name. */
-  private Map<String, Object> settings(String listener) {
-    try {
-      return deployment.clientSettings(listener);
-    } catch (IllegalArgumentException ambiguous) {
-      return Map.of(
-          "bootstrap.servers",
-          deployment.bootstrapServers(listener),
-          "security.protocol",
-          deployment.plan().listener(listener).security().protocol());
-    }
-  }
-
-  /** Returns a line of a properties file. The certificates of CAs are public. */
-  private static String property(String name, String value) {
-    return name
-        + "="
-        + (name.equals("ssl.truststore.certificates") ? value : Secrets.masked(name, value))
-            .replace("\\", "\\\\")
-            .replace("\n", "\\n");
-  }
-
-  String log(String node) {
-    return masked(String.join("\n", find(node).node().lastLogLines()));
+  /** Returns the last lines of a node's log, and the location of the whole log if it is known. */
+  Map<String, Object> log(String name) {
+    ClusterPlan plan = status().plan();
+    ClusterNode node = find(name).node();
+    return Map.of(
+        "text",
+        masked(String.join("\n", source.logLines(plan, node, MAX_LOG_LINES))),
+        "location",
+        source.logLocation(plan, node).orElse(""));
   }
 
   /** Masks the values of secret settings and variables, which plug-ins may log. */
@@ -216,39 +185,35 @@ final class StatusView {
     ownVerification = Optional.of(deployment.verify());
   }
 
-  void act(String action, String node) {
-    Optional.ofNullable(actions(find(node)).get(action))
-        .orElseThrow(() -> new NoSuchElementException("no such action for " + node))
-        .run();
-  }
-
-  private Map<String, Runnable> actions(NodeStatus status) {
-    ClusterNode node = status.node();
-    Map<String, Runnable> actions = new LinkedHashMap<>();
-    if (faults) {
-      actions.put("stop", node::stop);
-      if (status.canBeKilled()) {
-        actions.put("kill", node::kill);
-      }
-      if (status.canBePaused()) {
-        actions.put("pause", node::pause);
-      }
-      actions.put("start", status.state() == ClusterNode.State.PAUSED ? node::resume : node::start);
-    }
-    return actions;
+  /** Returns the brokers and listeners of the last status, on which the page's clients depend. */
+  Endpoints endpoints() {
+    ClusterPlan plan = status().plan();
+    return new Endpoints(plan.brokerIds(), plan.listeners());
   }
 
   private ClusterStatus status() {
     return Objects.requireNonNullElseGet(last, source);
   }
 
-  private NodeStatus find(String node) {
+  NodeStatus find(String node) {
     return status().nodes().stream()
         .filter(status -> status.node().name().equals(node))
         .findFirst()
         .orElseThrow(() -> new NoSuchElementException("no such node"));
   }
 
+  record Endpoints(List<Integer> brokers, List<ListenerPlan> listeners) {}
+
+  /** The states and network faults of the nodes, and whether a change is running. */
+  private record Conditions(
+      List<ClusterNode.State> states, List<String> faults, boolean isChanging) {
+    boolean areNormal() {
+      return !isChanging
+          && states.stream().allMatch(ClusterNode.State.RUNNING::equals)
+          && faults.stream().allMatch(String::isEmpty);
+    }
+  }
+
   private record SeenVerification(
-      VerificationReport report, long time, List<ClusterNode.State> states, boolean isOutdated) {}
+      VerificationReport report, long time, Conditions conditions, boolean isOutdated) {}
 }

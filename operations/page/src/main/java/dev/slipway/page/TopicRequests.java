@@ -1,16 +1,14 @@
 package dev.slipway.page;
 
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.core.target.Deployment;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
 import dev.slipway.verify.internal.request.TopicReader;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,23 +18,22 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Responds to the requests about one topic. Each has Kafka clients of its own. */
-record TopicRequests(Deployment deployment, RecordText texts) {
-  private static final int MAX_FORM_BYTES = 1 << 20;
+record TopicRequests(Supplier<PageClients> newClients, RecordText texts) {
 
   /** Returns the fields of a query or a form. */
   static Map<String, String> fields(@Nullable String encoded) {
@@ -89,42 +86,50 @@ record TopicRequests(Deployment deployment, RecordText texts) {
         .orElseThrow(() -> new NoSuchElementException("There is no such " + name + "."));
   }
 
-  /** Returns the settings that aren't Kafka's defaults, and the ACLs that apply to the topic. */
+  /**
+   * Returns the settings that aren't Kafka's defaults, and the ACLs that apply to the topic. The
+   * ACLs are left out if they can't be read.
+   */
   Object details(Map<String, String> query) {
     String topic = topic(query);
-    return withClients(clients ->
-        Map.of(
-            "settings",
-                clients
-                    .kafka()
-                    .await(new TopicReader(clients.kafka()).requestSettings(topic))
-                    .entries()
-                    .stream()
-                    .filter(entry -> !entry.isDefault())
-                    .sorted(Comparator.comparing(ConfigEntry::name))
-                    .map(entry ->
-                        List.of(
-                            entry.name(),
-                            entry.isSensitive()
-                                ? Secrets.MASK
-                                : Secrets.masked(entry.name(), String.valueOf(entry.value())),
-                            TopicReader.isOwn(entry) ? "topic" : "brokers"))
-                    .toList(),
-            "acls",
-                PageClients.ifAvailable(
-                        clients
-                            .admin()
-                            .describeAcls(
-                                new AclBindingFilter(
-                                    new ResourcePatternFilter(
-                                        ResourceType.TOPIC, topic, PatternType.MATCH),
-                                    AccessControlEntryFilter.ANY))
-                            .values())
-                    .orElse(List.of())
-                    .stream()
+    return withClients(clients -> {
+      Map<String, Object> details = new HashMap<>(Map.of("settings", settings(clients, topic)));
+      acls(clients, topic).ifPresent(acls -> details.put("acls", acls));
+      return details;
+    });
+  }
+
+  private static List<List<String>> settings(PageClients clients, String topic) {
+    KafkaRequests kafka = clients.kafka();
+    return kafka.await(new TopicReader(kafka).requestSettings(topic)).entries().stream()
+        .filter(entry -> !entry.isDefault())
+        .sorted(Comparator.comparing(ConfigEntry::name))
+        .map(entry ->
+            List.of(
+                entry.name(),
+                entry.isSensitive()
+                    ? Secrets.MASK
+                    : Secrets.masked(entry.name(), String.valueOf(entry.value())),
+                TopicReader.isOwn(entry) ? "topic" : "brokers"))
+        .toList();
+  }
+
+  private static Optional<List<List<String>>> acls(PageClients clients, String topic) {
+    AclBindingFilter filter =
+        new AclBindingFilter(
+            new ResourcePatternFilter(ResourceType.TOPIC, topic, PatternType.MATCH),
+            AccessControlEntryFilter.ANY);
+    Response<Collection<AclBinding>> response =
+        clients.kafka().response(clients.admin().describeAcls(filter).values());
+    return response.is(SecurityDisabledException.class)
+        ? Optional.of(List.of())
+        : response
+            .value()
+            .map(acls ->
+                acls.stream()
                     .sorted(Comparator.comparing(AclBinding::toString))
                     .map(TopicRequests::acl)
-                    .toList()));
+                    .toList());
   }
 
   private static List<String> acl(AclBinding acl) {
@@ -137,46 +142,17 @@ record TopicRequests(Deployment deployment, RecordText texts) {
         acl.entry().host());
   }
 
-  /** Sends the record of a form, and returns when it is acknowledged. An empty key is none. */
-  void send(InputStream body) throws IOException {
-    byte[] bytes = body.readNBytes(MAX_FORM_BYTES + 1);
-    if (bytes.length > MAX_FORM_BYTES) {
-      throw new IllegalArgumentException(
-          "The record is too large for this page, which sends at most 1 MiB.");
-    }
-    Map<String, String> form = fields(new String(bytes, StandardCharsets.UTF_8));
-    String topic = topic(form);
-    String key = form.getOrDefault("key", "");
-    if (TopicsView.isInternal(topic)) {
-      throw new IllegalArgumentException("Only Kafka writes to its internal topics.");
-    }
-    Object unused =
-        withClients(clients -> {
-          try (Producer<String, String> producer = clients.newProducer()) {
-            return Response.await(
-                    producer.send(
-                        new ProducerRecord<>(
-                            topic, key.isEmpty() ? null : key, form.getOrDefault("value", ""))),
-                    Deadline.never())
-                .get();
-          }
-        });
-  }
-
-  private static String topic(Map<String, String> fields) {
+  static String topic(Map<String, String> fields) {
     return Optional.ofNullable(fields.get("topic"))
         .filter(name -> name.matches("[\\w.-]{1,249}"))
         .orElseThrow(() -> new NoSuchElementException("There is no such topic."));
   }
 
   private <T> T withClients(Function<PageClients, T> request) {
-    PageClients clients = new PageClients(deployment);
-    try {
+    try (PageClients clients = newClients.get()) {
       return request.apply(clients);
     } catch (RequestRefusedException | BrokersUnavailableException | KafkaException e) {
       throw new IllegalStateException(PageClients.reason(e), e);
-    } finally {
-      clients.closeAdmin();
     }
   }
 }

@@ -84,7 +84,9 @@ final class TopicSearch implements AutoCloseable {
       Optional<Log> next =
           logs.stream()
               .filter(log -> !log.found.isEmpty())
-              .max(Comparator.comparingLong(log -> log.found.getLast().timestamp()));
+              .max(
+                  Comparator.<Log>comparingLong(log -> log.found.getLast().timestamp())
+                      .thenComparingLong(log -> log.found.getLast().offset()));
       if (next.isEmpty()) {
         break;
       }

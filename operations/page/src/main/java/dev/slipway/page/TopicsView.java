@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -29,11 +30,11 @@ final class TopicsView {
   /** The number of topics in the table. */
   private static final int MAX_TOPICS = 200;
 
-  /** The number of topics whose offsets are read, for records and lag. */
+  /** The number of topics whose offsets are read, besides the internal ones. */
   private static final int MAX_READ_TOPICS = 2_000;
 
   private final PageClients clients;
-  private volatile Offsets offsets = new Offsets(List.of(), Map.of(), Set.of());
+  private volatile Offsets offsets = Offsets.unread();
 
   TopicsView(PageClients clients) {
     this.clients = clients;
@@ -60,7 +61,11 @@ final class TopicsView {
                     Comparator.comparing(TopicsView::isInternal)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
-    List<String> shown = names.stream().limit(MAX_READ_TOPICS).toList();
+    List<String> shown =
+        Stream.concat(
+                names.stream().limit(MAX_READ_TOPICS),
+                names.stream().skip(MAX_READ_TOPICS).filter(TopicsView::isInternal))
+            .toList();
     List<TopicDescription> topics = new ArrayList<>(new TopicReader(kafka).existing(shown));
     topics.sort(Comparator.comparing(topic -> isInternal(topic.name())));
     readEnds(topics);
@@ -71,6 +76,8 @@ final class TopicsView {
         id(kafka.await(cluster.controller())),
         "omitted",
         Math.max(0, names.size() - MAX_TOPICS),
+        "unread",
+        names.stream().skip(MAX_READ_TOPICS).filter(name -> !isInternal(name)).count(),
         "names",
         names,
         "leader",
@@ -93,7 +100,7 @@ final class TopicsView {
     Map<TopicPartition, Long> next = new HashMap<>();
     Offsets before = offsets;
     Map<String, Uuid> ids = before.ids();
-    Map<TopicPartition, OffsetSpec> withLeader = new HashMap<>();
+    Set<TopicPartition> withLeader = new HashSet<>();
     for (TopicDescription topic : topics) {
       for (TopicPartitionInfo info : topic.partitions()) {
         TopicPartition partition = new TopicPartition(topic.name(), info.partition());
@@ -101,20 +108,17 @@ final class TopicsView {
             .filter(former -> topic.topicId().equals(ids.get(topic.name())))
             .ifPresent(former -> next.put(partition, former));
         if (id(info.leader()) >= 0) {
-          withLeader.put(partition, OffsetSpec.latest());
+          withLeader.add(partition);
         }
       }
     }
-    ListOffsetsResult ends = clients.admin().listOffsets(withLeader);
-    withLeader
-        .keySet()
-        .forEach(partition ->
-            PageClients.ifAvailable(ends.partitionResult(partition))
-                .ifPresent(end -> next.put(partition, end.offset())));
-    offsets = new Offsets(topics, next, withLeader.keySet());
+    Map<TopicPartition, Long> current = clients.offsets(withLeader, OffsetSpec.latest());
+    next.putAll(current);
+    offsets = new Offsets(before.version() + 1, topics, next, current.keySet());
   }
 
   private Map<String, Object> partition(String topic, TopicPartitionInfo info) {
+    TopicPartition partition = new TopicPartition(topic, info.partition());
     return Map.of(
         "number",
         info.partition(),
@@ -125,7 +129,9 @@ final class TopicsView {
         "inSync",
         ids(info.isr()),
         "end",
-        offsets.ends().getOrDefault(new TopicPartition(topic, info.partition()), -1L));
+        offsets.ends().getOrDefault(partition, -1L),
+        "old",
+        !offsets.current().contains(partition));
   }
 
   /**
@@ -152,11 +158,25 @@ final class TopicsView {
     return nodes.stream().map(Node::id).sorted().toList();
   }
 
-  /** The topics, the end offsets of their partitions, and the partitions that have a leader. */
+  /**
+   * The topics, and the last known end offsets of their partitions.
+   *
+   * @param version the number of reads so far
+   * @param current the partitions whose end offset is from the last read
+   */
   record Offsets(
+      long version,
       List<TopicDescription> topics,
       Map<TopicPartition, Long> ends,
-      Set<TopicPartition> withLeader) {
+      Set<TopicPartition> current) {
+    static Offsets unread() {
+      return new Offsets(0, List.of(), Map.of(), Set.of());
+    }
+
+    boolean isRead() {
+      return version > 0;
+    }
+
     Map<String, Uuid> ids() {
       return topics.stream()
           .collect(Collectors.toMap(TopicDescription::name, TopicDescription::topicId));
