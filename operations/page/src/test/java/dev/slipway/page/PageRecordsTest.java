@@ -50,9 +50,16 @@ class PageRecordsTest {
             .equals(count));
   }
 
+  /** Searches for a text, and waits for the result. */
+  private static void search(Browser browser, String text) throws Exception {
+    browser.evaluate(
+        "(document.getElementById('filter').value = arguments[0], import('./viewer.js').then(viewer => viewer.search()))",
+        text);
+  }
+
   /** Searches for a text, and checks that it finds one record, whose line has the other text. */
   private static void assertFinds(Browser browser, String text, String line) throws Exception {
-    browser.evaluate("(byId('filter').value = arguments[0], search())", text);
+    search(browser, text);
     assertThat(browser.evaluate("document.querySelectorAll('#records details').length"))
         .as(text)
         .isEqualTo("1");
@@ -105,7 +112,7 @@ class PageRecordsTest {
           .get();
       browser.open(kafka.page().url());
       browser.await("nodes", "broker, active controller");
-      browser.await("groups", "orders: 110", "2190300110");
+      browser.await("groups", "orders: 710 · 2 partitions without a commit", "2190300110");
       awaitCount(browser, "orders", "900");
       awaitCount(browser, "dead", "≤ 4");
       awaitCount(browser, "prices", "≤ 2");
@@ -114,6 +121,7 @@ class PageRecordsTest {
           .all()
           .get();
       awaitCount(browser, "orders", "898");
+      browser.await("groups", "orders: 708", "0none300298");
 
       choose(browser, "orders");
       browser.await("records", "<order 899>", "<order 850>");
@@ -130,7 +138,10 @@ class PageRecordsTest {
       for (String text : List.of("\"count\":2", "\"count\": 2 } ]", "trace-29: 29")) {
         assertFinds(browser, text, "list");
       }
-      assertThat(browser.evaluate("JSON.stringify(chosen)")).hasSizeLessThan(10_000);
+      assertThat(
+              browser.evaluate(
+                  "import('./viewer.js').then(viewer => JSON.stringify(viewer.chosen))"))
+          .hasSizeLessThan(10_000);
       toggle(browser, "prices", 1);
       browser.await("records", "\n    {\n      \"count\": 2\n    }\n  ]\n}");
       assertThat(browser.evaluate("document.querySelectorAll('#records pre')[1].textContent"))
@@ -215,15 +226,16 @@ class PageRecordsTest {
       assertFinds(browser, "x THE end", "t1-0");
       toggle(browser, "t1", 0);
       browser.await("records", "x the end");
-      browser.evaluate("(byId('filter').value = '', search())");
+      search(browser, "");
 
       admin.deleteTopics(List.of("zebra")).all().get();
       try (TestClient next = TestClient.of(kafka)) {
         next.createTopic("zebra", 1).sendAll(List.of("new 0", "new 1", "new 2", "new 3", "new 4"));
       }
       browser.await("records", "new 0", "new 1", "new 2", "new 3", "new 4");
-      browser.evaluate("(byId('topic').value = 'zebra', search())");
-      Until.met(() -> browser.evaluate("count('zebra')").equals("5"));
+      browser.type("#topic", "z");
+      browser.type("#filter", "new");
+      browser.await("details", "Records: 5");
     }
   }
 

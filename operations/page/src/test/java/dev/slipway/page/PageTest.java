@@ -12,7 +12,6 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Browser;
-import dev.slipway.testing.GoldenFolder;
 import dev.slipway.testing.Until;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,8 +22,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -39,10 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 
-/**
- * Tests the page of embedded clusters in a browser. {@code "-Dgolden.update"} rewrites the
- * screenshot of {@code docs/page.md}.
- */
+/** Tests the page of embedded clusters in a browser. */
 @Tag("thorough")
 class PageTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
@@ -100,25 +94,25 @@ class PageTest {
       assertThat(browser.text("alerts")).isEmpty();
       assertThat(browser.evaluate("document.activeElement.ariaLabel"))
           .isEqualTo("kill shop-broker-1");
-      browser.await("topics", "no leader: partition ", "payments33");
+      browser.await("topics", "no leader: partition ", "payments3 (last known)3");
+      browser.await("warnings", "Records may be missing, since 1 partition can't be read.");
       browser.screen(1440, "light");
       browser.type("#records [data-key^='orders 0 2 '] summary", "\uE007");
       browser.await("records", "{\n  \"quantity\": 3\n}");
-      Path screenshot = browser.screenshot("killed-broker");
-      if (GoldenFolder.updates()) {
-        Files.copy(screenshot, Path.of("../../docs/page.png"), StandardCopyOption.REPLACE_EXISTING);
-      }
+      browser.screenshot("killed-broker");
       browser.screen(360, "dark");
       assertThat(Integer.parseInt(browser.evaluate("document.documentElement.scrollWidth")))
           .isLessThanOrEqualTo(360);
       browser.screenshot("phone");
       browser.press("Records of payments");
-      browser.await("details", "Not shown, without a leader: partition");
+      browser.await("warnings", "Not shown, without a leader: partition");
       assertThat(browser.evaluate("document.querySelectorAll('#records details').length"))
           .isEqualTo("2");
 
       browser.press("start shop-broker-1");
-      Until.met(() -> !browser.text("topics").contains("under-replicated"));
+      browser.awaitWithout("topics", "under-replicated", "last known");
+      browser.awaitWithout("warnings", "without a leader");
+      browser.await("records", "order-1", "order-2", "order-3");
       // pause() needs signals.
       if (!OS.WINDOWS.isCurrentOs()) {
         browser.press("pause shop-zookeeper-0");
@@ -138,7 +132,7 @@ class PageTest {
                 .kafka(brokers ->
                     brokers.brokers(1).topic("orders").setting("plugin.password", "planted-1"))
                 .secured(security -> security.listener("client", Authentication.SCRAM_SHA_512))
-                .deployTo(EmbeddedTarget.create())) {
+                .deployTo(EmbeddedTarget.create().networkFaults())) {
       browser.open(kafka.page().url());
       ProducerRecord<String, String> record =
           new ProducerRecord<>("orders", "key " + MARKUP, "value\n\n" + MARKUP);
@@ -165,7 +159,9 @@ class PageTest {
       browser.await("log", MARKUP + " logs (hidden)");
 
       assertThat(browser.evaluate("document.images.length")).isEqualTo("0");
-      assertThat(browser.evaluate("JSON.stringify(state) + document.body.textContent"))
+      assertThat(
+              browser.evaluate(
+                  "import('./state.js').then(({state}) => JSON.stringify(state) + document.body.textContent)"))
           .hasSizeLessThan(100_000)
           .doesNotContain(
               "planted",
@@ -201,6 +197,9 @@ class PageTest {
           .contains("403");
       assertThat(status(url, "GET " + stop, host)).contains("404");
       assertThat(status(url, "GET " + url.getPath() + "ServedPage.class", host)).contains("404");
+      assertThat(status(url, "GET " + url.getPath() + "missing.js", host)).contains("404");
+      assertThat(status(url, "POST " + url.getPath() + "cut/guarded-broker-0", host))
+          .contains("404");
       assertThat(kafka.broker(0).state()).isEqualTo(ClusterNode.State.RUNNING);
 
       send(kafka, new ProducerRecord<>("orders", "hello"));
@@ -216,7 +215,8 @@ class PageTest {
     assertThatThrownBy(() -> status(url, "GET /", "")).isInstanceOf(ConnectException.class);
   }
 
-  private static int clients(String domain) throws Exception {
+  /** Returns the number of the Kafka clients of all pages in a domain of JMX. */
+  static int clients(String domain) throws Exception {
     return ManagementFactory.getPlatformMBeanServer()
         .queryNames(new ObjectName(domain + ":type=app-info,id=slipway-page-*"), null)
         .size();

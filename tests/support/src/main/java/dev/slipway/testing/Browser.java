@@ -111,6 +111,17 @@ public final class Browser implements AutoCloseable {
     post("/url", Map.of("url", url));
   }
 
+  public void reload() throws Exception {
+    post("/refresh", Map.of());
+  }
+
+  /** Returns the text in the clipboard. */
+  public String clipboard() throws Exception {
+    post(
+        "/permissions", Map.of("descriptor", Map.of("name", "clipboard-read"), "state", "granted"));
+    return evaluate("navigator.clipboard.readText()");
+  }
+
   public void screen(int width, String colorScheme) throws Exception {
     devTools(
         "Emulation.setDeviceMetricsOverride",
@@ -138,6 +149,37 @@ public final class Browser implements AutoCloseable {
       throw new AssertionError(
           id + " lacks " + List.of(texts) + ": " + evaluate("document.body.innerText"), e);
     }
+  }
+
+  /** Waits until an element contains none of these texts. */
+  public void awaitWithout(String id, String... texts) throws Exception {
+    try {
+      Until.met(() -> Stream.of(texts).noneMatch(text(id)::contains));
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          id + " has one of " + List.of(texts) + ": " + evaluate("document.body.innerText"), e);
+    }
+  }
+
+  /** Begins to record each text that an element has, however briefly, for {@link #history}. */
+  public void record(String id) throws Exception {
+    evaluate(
+        """
+        (box => {
+          const texts = box.history = new Set();
+          new MutationObserver(() => texts.add(box.textContent))
+            .observe(box, {subtree: true, childList: true, characterData: true});
+        })(document.getElementById(arguments[0]))\
+        """,
+        id);
+  }
+
+  /** Returns the texts that an element has had since {@link #record}. */
+  public List<String> history(String id) throws Exception {
+    return List.of(
+        json.readValue(
+            evaluate("JSON.stringify([...document.getElementById(arguments[0]).history])", id),
+            String[].class));
   }
 
   /** Waits until a button is enabled, and presses it by the keyboard. */

@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Browser;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,10 @@ class PageClusterTest {
               browser.evaluate(
                   "fetch('stop/shown-broker-0', {method: 'POST'}).then(response => response.status)"))
           .isEqualTo("404");
+      browser.press("Verify now");
+      browser.await("verification", "Verification of shown: passed", "verify: done");
+      browser.await("steps", "No change is in progress.");
+      browser.record("overview");
 
       CompletableFuture<Void> deployment =
           CompletableFuture.runAsync(
@@ -61,15 +66,39 @@ class PageClusterTest {
           "now: restart brokers",
           "next: change settings of brokers");
       browser.screenshot("deployment");
+      browser.await("verification", "Nodes have changed since.");
+      assertThat(browser.text("listeners")).doesNotContain("· verified");
       seen.complete(true);
       assertThat(deployment).succeedsWithin(Until.LIMIT);
       browser.await("steps", "No change is in progress.");
+      browser.await("topics", "orders", "all in sync");
+      browser.awaitWithout("nodes", "stopped", "running: ");
+      browser.awaitWithout("topics", "last known");
+      assertShowedRestart(browser.history("overview"));
+
+      browser.type("#node", "shown-b");
+      browser.await("source", "kubectl logs -n ", " shown-broker-0 -c broker");
+      Until.met(() -> browser.text("log").lines().count() > 25);
 
       kafka.page().enableFaults();
       browser.press("kill shown-broker-0");
-      browser.await("nodes", "stopped: ");
+      browser.await("nodes", "stopped: ", "kill: done");
     } finally {
       seen.complete(false);
     }
+  }
+
+  /** Checks all texts that the page has shown during the restart of the only broker. */
+  private static void assertShowedRestart(List<String> texts) {
+    // The cells of a row follow each other: the name, the role and the state.
+    String stopped = "shown-broker-0brokerstopped";
+    String notReady = "shown-broker-0brokerrunning: ";
+    assertThat(texts)
+        .filteredOn(text -> text.contains(stopped) || text.contains(notReady))
+        .anyMatch(text -> text.contains("now: restart brokers"))
+        .noneMatch(text -> text.contains(stopped) && text.contains("all in sync"));
+    assertThat(texts)
+        .noneMatch(text -> text.contains("No topics."))
+        .noneMatch(text -> text.contains("The last change is unfinished"));
   }
 }
