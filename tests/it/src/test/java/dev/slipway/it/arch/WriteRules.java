@@ -132,7 +132,7 @@ final class WriteRules {
           // The records that a twin gets from its original.
           BASE + "verify.existing.RecordCopier",
           // A record that the user sends from the page.
-          BASE + "page.TopicRequests",
+          BASE + "page.RecordSender",
           // The records of the demo, which uses only the public API.
           BASE + "quickstart.MessageRoundTrip");
 
