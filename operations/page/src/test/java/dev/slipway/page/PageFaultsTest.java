@@ -314,6 +314,7 @@ class PageFaultsTest {
     }
     assertLayout();
 
+    kafka.network(1).restore();
     String name = "x".repeat(249);
     client.createTopic(name, 1).send("k".repeat(300), "v".repeat(300));
     commit(name, name, 0);
