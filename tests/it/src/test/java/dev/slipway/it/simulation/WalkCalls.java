@@ -163,8 +163,8 @@ final class WalkCalls {
    * A call that has failed, with the message that its caller has got.
    *
    * @param isInterrupted whether it was killed, or has said that it can succeed later
-   * @param isOutdated whether its approval may have ended: somebody has made a change by hand while
-   *     it ran, or it was killed after its last change
+   * @param isOutdated whether the same call may be refused: somebody has made a change by hand
+   *     while it ran, or the kill has interrupted no change
    */
   record Failure(Call call, String message, boolean isInterrupted, boolean isOutdated) {}
 
@@ -421,9 +421,7 @@ final class WalkCalls {
                 call,
                 caller.isKilled() ? "fix: repeat the call" : message(e),
                 caller.isKilled() || isRetryable(e),
-                // The command finds that nothing is left to apply.
-                isOvertaken
-                    || (caller.isKilled() && caller.isReleasing() && call.way() != Way.APPLY)));
+                isOvertaken || isKilledOutsideChange(call, caller)));
     stored =
         new StateReader(TargetContext.of(new Caller(simulation).options))
             .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
@@ -440,6 +438,16 @@ final class WalkCalls {
       walk.irreversible.requestDeletion(this::isMoving);
     });
     return failure.isEmpty();
+  }
+
+  /**
+   * Checks whether a kill has come before the first write, or after the call has ended its work.
+   */
+  private static boolean isKilledOutsideChange(Call call, Caller caller) {
+    // After its change, the command finds that nothing is left to apply.
+    boolean hasApplied =
+        call.way() == Way.APPLY && caller.parts.stream().anyMatch(write -> !write.isOfLease());
+    return caller.isKilled() && (caller.writes.isEmpty() || (caller.isReleasing() && !hasApplied));
   }
 
   private static String message(RuntimeException failure) {
