@@ -160,7 +160,7 @@ final class CountsView {
 
     private boolean hasMarkers;
 
-    /** Whether an offset is from an earlier read. */
+    /** A marker that an offset is from an earlier read. */
     private boolean isOld;
 
     Log(Uuid topicId) {

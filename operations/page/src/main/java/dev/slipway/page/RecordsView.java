@@ -187,7 +187,7 @@ final class RecordsView {
     /** The estimated time of the last record that was read. */
     private long time = Long.MIN_VALUE;
 
-    /** Whether the records before the first end are read. */
+    /** A marker that the records before the first end are read. */
     private boolean isLoaded;
 
     Log(TopicPartition partition, boolean isNew) {

@@ -38,11 +38,13 @@ class UserLibrariesTest {
             "ClassNames",
             "ClientPreload",
             "Credentials",
+            "DefaultKafkaVersion",
             "Features",
             "InjectionPoint",
             "RelocatedClasses",
             "SaslUsers",
-            "Subscriber");
+            "Subscriber",
+            "ZooKeeperUse");
   }
 
   private static List<String> classesWith(String regex) {

@@ -124,6 +124,7 @@ final class WriteRules {
           // The test kit and the fixtures. They are the Kafka clients of a test.
           BASE + "junit5.TopicAdmin",
           BASE + "junit5.change.Ledger",
+          BASE + "junit5.internal.sharing.SharedCluster",
           BASE + "spring.ClusterPreparation",
           BASE + "spring.EmbeddedBroker",
           BASE + "testkit.RecordWriter",
