@@ -43,8 +43,7 @@ class UserLibrariesTest {
             "InjectionPoint",
             "RelocatedClasses",
             "SaslUsers",
-            "Subscriber",
-            "ZooKeeperUse");
+            "Subscriber");
   }
 
   private static List<String> classesWith(String regex) {
