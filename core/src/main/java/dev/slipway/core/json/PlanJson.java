@@ -1,5 +1,7 @@
 package dev.slipway.core.json;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.plan.ListenerSecurity;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
@@ -17,7 +19,6 @@ import dev.slipway.core.plan.NodeConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -86,7 +87,7 @@ public final class PlanJson {
     mapper.setAnnotationIntrospector(
         AnnotationIntrospector.pair(
             AnnotationIntrospector.pair(
-                new SealedSubtypes(ClusterPlan.class.getPackage(), Set.of(NodeConfig.class)),
+                new SealedSubtypes(ClusterPlan.class.getPackage(), Map.of(ListenerSecurity.class, ListenerProtocol.class)),
                 new SortedSetSerializer()),
             ofSpecs.getSerializationConfig().getAnnotationIntrospector()));
     return mapper;

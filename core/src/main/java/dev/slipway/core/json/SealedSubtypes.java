@@ -1,5 +1,6 @@
 package dev.slipway.core.json;
 
+import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -10,7 +11,6 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,17 +23,16 @@ final class SealedSubtypes extends NopAnnotationIntrospector {
   private static final String CHOICE = "is";
 
   private final String packageName;
-  private final transient Set<Class<?>> decided;
+  private final transient Map<Class<?>, Class<?>> variants;
 
   /**
    * Creates an introspector for the types of a package.
    *
-   * @param decided the sealed types without a type name in the documents, because they always have
-   *     the same subclass there
+   * @param variants for each type that isn't sealed, the sealed subtype that has its variants
    */
-  SealedSubtypes(Package among, Set<Class<?>> decided) {
+  SealedSubtypes(Package among, Map<Class<?>, Class<?>> variants) {
     this.packageName = among.getName();
-    this.decided = Set.copyOf(decided);
+    this.variants = Map.copyOf(variants);
   }
 
   @Override
@@ -51,13 +50,13 @@ final class SealedSubtypes extends NopAnnotationIntrospector {
   public @Nullable List<NamedType> findSubtypes(Annotated annotated) {
     Class<?> type = annotated.getRawType();
     return isChoice(type)
-        ? Stream.of(type.getPermittedSubclasses())
+        ? Stream.of(variants.getOrDefault(type, type).getPermittedSubclasses())
             .map(choice -> new NamedType(choice, choice.getSimpleName()))
             .toList()
         : null;
   }
 
   private boolean isChoice(Class<?> type) {
-    return type.isSealed() && type.getPackageName().equals(packageName) && !decided.contains(type);
+    return variants.containsKey(type) || (type.isSealed() && type.getPackageName().equals(packageName));
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.core.migration;
 
+import java.util.Locale;
 import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.Secrets;
@@ -150,7 +151,9 @@ record MetadataEntry(Type type, String znode, List<String> field) {
 
   @Override
   public String toString() {
-    return kind().map(Kind::plural).orElse("states of partitions")
+    return kind()
+            .map(kind -> kind == Kind.ACLS ? "ACLs" : kind.name().toLowerCase(Locale.ROOT))
+            .orElse("states of partitions")
         + ": "
         + PrintableText.escaped(name());
   }

@@ -36,10 +36,6 @@ public record MetadataInventory(Map<Kind, Set<String>> entries) {
     Kind(String plural) {
       this.plural = plural;
     }
-
-    String plural() {
-      return plural;
-    }
   }
 
   /** Copies the entries. Missing kinds have none. */

@@ -5,17 +5,13 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import dev.slipway.core.internal.databind.JdkValue;
 import dev.slipway.core.internal.databind.JdkValues;
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.model.MigrationSpec.Phase;
-import dev.slipway.core.probe.TimeLimit;
-import dev.slipway.core.problem.Problem;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The result of a migration to KRaft on a copy of the metadata.
@@ -39,15 +35,6 @@ public record Rehearsal(
     durations = Collections.unmodifiableMap(new TreeMap<>(durations));
   }
 
-  /** Returns the result for a migration that would be refused. */
-  public static Rehearsal refused(List<Problem> problems, ZooKeeperMetadata metadata) {
-    return new Rehearsal(
-        problems.stream().map(Problem::toString).toList(),
-        metadata.inventory(),
-        Optional.empty(),
-        Map.of());
-  }
-
   /** Checks whether the migration has worked and kept all metadata. */
   public boolean passed() {
     return failures.isEmpty();
@@ -64,29 +51,5 @@ public record Rehearsal(
     durations.forEach((phase, took) ->
         text.append("\n").append(phase).append(": ").append(Quantities.elapsed(took)));
     return text.toString();
-  }
-
-  /**
-   * Runs rehearsals; found by {@link java.util.ServiceLoader}.
-   *
-   * @hidden
-   */
-  @API(status = API.Status.INTERNAL)
-  public interface Runner {
-    /**
-     * Migrates a copy of the metadata on servers of this machine. Each phase has the whole duration
-     * of the limit.
-     */
-    Rehearsal run(KraftMigration migration, ZooKeeperMetadata metadata, TimeLimit limit);
-
-    /**
-     * Returns the runner from the class path.
-     *
-     * @throws dev.slipway.core.problem.MissingProviderException if there is none
-     */
-    static Runner load() {
-      return ProviderSearch.of(Runner.class)
-          .first("the rehearsal of a migration", "dev.slipway:slipway-embedded");
-    }
   }
 }

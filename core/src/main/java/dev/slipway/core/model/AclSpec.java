@@ -120,7 +120,7 @@ public abstract class AclSpec {
     // Stored specifications and twins always specify prefixed, so their names stay as they are.
     return hasPatternAsName
         ? toBuilder().name(pattern(name()).name()).build()
-        : SpecAttribute.normalize(this, ImmutableAclSpec.builder());
+        : Normalizer.normalize(this, ImmutableAclSpec.builder());
   }
 
   private static NamePattern pattern(String name) {

@@ -111,7 +111,7 @@ public abstract class ClusterSpec {
   @Value.Check
   ClusterSpec check() {
     Require.text("cluster name", name());
-    return SpecAttribute.normalize(this, ImmutableClusterSpec.builder());
+    return Normalizer.normalize(this, ImmutableClusterSpec.builder());
   }
 
   /** Reads a value for Jackson 3, which ignores the {@code JsonDeserialize} of Jackson 2. */

@@ -43,7 +43,7 @@ public abstract class ConsumerLagSpec {
   @Value.Check
   ConsumerLagSpec check() {
     Require.text("version of the lag exporter", version());
-    return SpecAttribute.normalize(this, ImmutableConsumerLagSpec.builder());
+    return Normalizer.normalize(this, ImmutableConsumerLagSpec.builder());
   }
 
   /** Returns a new builder of an exporter for consumer lag. */

@@ -133,7 +133,7 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
     Require.atLeast(1, "kafka.brokers", brokers());
     Require.port("kafka.clientPort", clientPort());
     Require.port("kafka.internalPort", internalPort());
-    return SpecAttribute.normalize(this, ImmutableKafkaSpec.builder());
+    return Normalizer.normalize(this, ImmutableKafkaSpec.builder());
   }
 
   /** Returns a new builder of brokers. */

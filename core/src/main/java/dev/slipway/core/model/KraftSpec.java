@@ -69,7 +69,7 @@ public abstract non-sealed class KraftSpec extends NodeSpec implements MetadataQ
   @Value.Check
   KraftSpec check() {
     Require.atLeast(1, "kraft.controllers", controllers());
-    return SpecAttribute.normalize(this, ImmutableKraftSpec.builder());
+    return Normalizer.normalize(this, ImmutableKraftSpec.builder());
   }
 
   /** Returns a new builder of controllers. */

@@ -96,7 +96,7 @@ public abstract class LayoutSpec {
   LayoutSpec check() {
     firstId().ifPresent(id -> Require.atLeast(0, "layout.firstId", id));
     userId().ifPresent(id -> Require.atLeast(1, "layout.userId", id));
-    return SpecAttribute.normalize(this, ImmutableLayoutSpec.builder());
+    return Normalizer.normalize(this, ImmutableLayoutSpec.builder());
   }
 
   /** Returns the layout that has all defaults. */

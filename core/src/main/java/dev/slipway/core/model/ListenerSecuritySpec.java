@@ -95,7 +95,7 @@ public abstract class ListenerSecuritySpec {
   ListenerSecuritySpec check() {
     Require.text("listener name", name());
     plaintext().ifPresent(reason -> Require.text("reason for plaintext", reason));
-    return SpecAttribute.normalize(this, ImmutableListenerSecuritySpec.builder());
+    return Normalizer.normalize(this, ImmutableListenerSecuritySpec.builder());
   }
 
   /** Returns a new builder of a listener's security. */

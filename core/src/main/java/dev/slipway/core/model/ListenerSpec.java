@@ -58,7 +58,7 @@ public abstract class ListenerSpec {
               + ", as in "
               + Option.EXPOSURE.with(Option.NODE_PORT_PER_BROKER));
     }
-    return SpecAttribute.normalize(this, ImmutableListenerSpec.builder());
+    return Normalizer.normalize(this, ImmutableListenerSpec.builder());
   }
 
   /** Returns a listener named {@value #DEFAULT_NAME} with the given exposure. */

@@ -20,7 +20,7 @@ public final class MigrationCopies {
   /** Returns a copy without {@link ClusterSpec#migration()}. */
   public static ClusterSpec withoutMigration(ClusterSpec spec) {
     return (ClusterSpec)
-        SpecAttribute.replaced(spec, ImmutableClusterSpec.builder(), "migration", Optional.empty());
+        SpecAttribute.replaced(spec, ClusterSpec.builder(), "migration", Optional.empty());
   }
 
   /**
@@ -41,7 +41,7 @@ public final class MigrationCopies {
         .kafka(
             (KafkaSpec)
                 SpecAttribute.replaced(
-                    spec.kafka(), ImmutableKafkaSpec.builder(), "settings", settings))
+                    spec.kafka(), KafkaSpec.builder(), "settings", settings))
         .build();
   }
 
@@ -61,14 +61,14 @@ public final class MigrationCopies {
         .kafka(
             (KafkaSpec)
                 SpecAttribute.replaced(
-                    spec.kafka(), ImmutableKafkaSpec.builder(), "settings", settings))
+                    spec.kafka(), KafkaSpec.builder(), "settings", settings))
         .build();
   }
 
   /** Returns a copy that isn't secured. */
   public static ClusterSpec withoutSecurity(ClusterSpec spec) {
     return (ClusterSpec)
-        SpecAttribute.replaced(spec, ImmutableClusterSpec.builder(), "security", Optional.empty());
+        SpecAttribute.replaced(spec, ClusterSpec.builder(), "security", Optional.empty());
   }
 
   /** Returns a copy without users. */

@@ -120,7 +120,7 @@ public abstract class MonitoringSpec {
 
   @Value.Check
   MonitoringSpec check() {
-    return SpecAttribute.normalize(this, ImmutableMonitoringSpec.builder());
+    return Normalizer.normalize(this, ImmutableMonitoringSpec.builder());
   }
 
   /** Returns a new builder of a monitoring specification. */

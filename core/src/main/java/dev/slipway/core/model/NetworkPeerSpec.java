@@ -37,7 +37,7 @@ public abstract class NetworkPeerSpec {
           "matches all pods",
           "a namespace or a label that selects its pods");
     }
-    return SpecAttribute.normalize(this, ImmutableNetworkPeerSpec.builder());
+    return Normalizer.normalize(this, ImmutableNetworkPeerSpec.builder());
   }
 
   /** Returns a new builder of a peer. */

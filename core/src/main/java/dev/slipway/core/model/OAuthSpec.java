@@ -64,7 +64,7 @@ public abstract class OAuthSpec {
 
   @Value.Check
   OAuthSpec check() {
-    return SpecAttribute.normalize(this, ImmutableOAuthSpec.builder());
+    return Normalizer.normalize(this, ImmutableOAuthSpec.builder());
   }
 
   /** Returns a new builder of an identity provider. */

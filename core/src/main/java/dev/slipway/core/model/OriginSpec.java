@@ -34,7 +34,7 @@ public abstract class OriginSpec {
 
   @Value.Check
   OriginSpec check() {
-    return SpecAttribute.normalize(this, ImmutableOriginSpec.builder());
+    return Normalizer.normalize(this, ImmutableOriginSpec.builder());
   }
 
   /** Returns a new builder of an origin. */

@@ -39,7 +39,7 @@ public abstract class PlacementSpec {
 
   @Value.Check
   PlacementSpec check() {
-    return SpecAttribute.normalize(this, ImmutablePlacementSpec.builder());
+    return Normalizer.normalize(this, ImmutablePlacementSpec.builder());
   }
 
   /** Returns a placement without any requirement except the defaults. */

@@ -92,7 +92,7 @@ public abstract class PodSpec {
           throw new InvalidValueException(
               "pod.gracePeriod", Quantities.duration(time), "at least one second");
         });
-    return SpecAttribute.normalize(this, ImmutablePodSpec.builder());
+    return Normalizer.normalize(this, ImmutablePodSpec.builder());
   }
 
   /** Returns a specification that adds nothing. */

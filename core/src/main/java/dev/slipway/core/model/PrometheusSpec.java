@@ -123,7 +123,7 @@ public abstract class PrometheusSpec {
     Require.atLeastSecond("prometheus.retention", retention());
     Require.atLeastSecond("prometheus.interval", interval());
     Require.atLeastSecond("prometheus.alertAfter", alertAfter());
-    return SpecAttribute.normalize(this, ImmutablePrometheusSpec.builder());
+    return Normalizer.normalize(this, ImmutablePrometheusSpec.builder());
   }
 
   /** Returns a new builder of a Prometheus server. */

@@ -41,7 +41,7 @@ public abstract class QuotaSpec {
 
   @Value.Check
   QuotaSpec check() {
-    return SpecAttribute.normalize(this, ImmutableQuotaSpec.builder());
+    return Normalizer.normalize(this, ImmutableQuotaSpec.builder());
   }
 
   /** Returns a new builder of quotas. */

@@ -102,7 +102,7 @@ public abstract class SaslSpec {
               + Option.PASSWORD
               + " for an embedded cluster");
     }
-    return SpecAttribute.normalize(this, ImmutableSaslSpec.builder());
+    return Normalizer.normalize(this, ImmutableSaslSpec.builder());
   }
 
   /** Returns a new builder. */

@@ -169,7 +169,7 @@ public abstract class SecuritySpec {
     if (migrationStage() < 0 || migrationStage() > MIGRATION_STAGES) {
       throw new InvalidValueException("migrationStage", migrationStage(), "0-" + MIGRATION_STAGES);
     }
-    return SpecAttribute.normalize(this, ImmutableSecuritySpec.builder());
+    return Normalizer.normalize(this, ImmutableSecuritySpec.builder());
   }
 
   /** Returns a new builder of a cluster's security. */

@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record SpecText(String place, TextFormat format, String value) {
-  private static final String MODEL = SpecText.class.getPackageName();
+  private static final String MODEL = ClusterSpec.class.getPackageName();
 
   /**
    * Returns all texts with a {@link Format} in a value of the model and in its nested values,
@@ -42,7 +42,7 @@ public record SpecText(String place, TextFormat format, String value) {
 
   private static void collect(
       String place, Object value, SpecAttribute attribute, List<SpecText> texts) {
-    Optional<Format> format = attribute.format();
+    Optional<Format> format = attribute.annotation(Format.class);
     if (format.isPresent()) {
       add(join(place, attribute.name()), format.get(), attribute.read(value), texts);
     } else if (isModel(value)) {

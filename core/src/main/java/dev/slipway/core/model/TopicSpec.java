@@ -43,7 +43,7 @@ public abstract class TopicSpec {
     Require.text("topic name", name());
     Require.atLeast(1, "partitions of topic " + name(), partitions());
     replicas().ifPresent(count -> Require.atLeast(1, "replicas of topic " + name(), count));
-    return SpecAttribute.normalize(this, ImmutableTopicSpec.builder());
+    return Normalizer.normalize(this, ImmutableTopicSpec.builder());
   }
 
   /** Returns a topic with one partition. */

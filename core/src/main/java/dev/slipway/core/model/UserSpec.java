@@ -144,7 +144,7 @@ public abstract class UserSpec {
   UserSpec check() {
     Require.text("user name", name());
     requestPercentage().ifPresent(percent -> Require.atLeast(1, "requestPercentage", percent));
-    return SpecAttribute.normalize(this, ImmutableUserSpec.builder());
+    return Normalizer.normalize(this, ImmutableUserSpec.builder());
   }
 
   /** Returns a new builder of a user. */

@@ -82,7 +82,7 @@ public abstract non-sealed class ZooKeeperSpec extends VersionedSpec implements 
   @Value.Check
   ZooKeeperSpec check() {
     Require.atLeast(1, "zookeeper.servers", servers());
-    return SpecAttribute.normalize(this, ImmutableZooKeeperSpec.builder());
+    return Normalizer.normalize(this, ImmutableZooKeeperSpec.builder());
   }
 
   /** Returns a new builder of ZooKeeper servers. */

@@ -2,7 +2,6 @@ package dev.slipway.core.plan;
 
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.VersionedSpec;
 import dev.slipway.core.problem.Problem;
@@ -270,24 +269,6 @@ public record ClusterPlan(
    */
   public boolean complete() {
     return nodes().stream().allMatch(node -> node.config().whenKnown().isPresent());
-  }
-
-  /**
-   * Returns whether the external listeners and advertised addresses of running brokers can be
-   * changed without a restart. They can't if brokers read the address of their Kubernetes node at
-   * startup, since the changed setting would override that address. They can't in KRaft mode
-   * either, since Kafka rejects such a change, nor in a secured cluster, whose listeners have
-   * settings of their own.
-   *
-   * @see <a href="https://kafka.apache.org/39/documentation.html#dynamicbrokerconfigs">Kafka:
-   *     updating broker configs</a>
-   */
-  public boolean listenersChangeLive() {
-    return (voters().isEmpty()
-            || MigrationSpec.phaseOf(spec).equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
-        && SecurityPlan.of(this).isEmpty()
-        && spec.kafka().sasl().isEmpty()
-        && !advertises(AddressSource.OWN_MACHINE);
   }
 
   /**

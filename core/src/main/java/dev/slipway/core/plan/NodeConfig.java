@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The configuration of one node, as far as it is known. */
-public sealed interface NodeConfig permits ConfigFile, ConfigDraft {
+/** The configuration of one node, as far as it is known. Only Slipway implements this interface. */
+public interface NodeConfig {
   /** Returns the name of the configuration file. */
   String name();
 

@@ -1,11 +1,12 @@
 package dev.slipway.core.plan;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.plan.ListenerPlan.Audience;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -168,10 +169,10 @@ public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder
    * one, and has no certificate of another CA.
    */
   public boolean admitsAdmin(ListenerPlan listener) {
-    if (listener.security() instanceof ListenerSecurity.ExternalTls) {
+    if (listener.security() instanceof ListenerProtocol.ExternalTls) {
       return false;
     }
-    return !(listener.security() instanceof ListenerSecurity.Plaintext)
+    return !(listener.security() instanceof ListenerProtocol.Plaintext)
         || listener.audience() == Audience.BROKERS
         || anonymousIsAdmin();
   }

@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -30,7 +31,7 @@ public interface Access {
    */
   default ListenerSecurity controllerSecurity(ClusterPlan plan) {
     return secured()
-        .map(secured -> secured.as(ListenerSecurity.MutualTls.ADMIN, plan.interBrokerListener()))
+        .map(secured -> secured.as(ListenerProtocol.MutualTls.ADMIN, plan.interBrokerListener()))
         .orElseGet(plan.interBrokerListener()::security);
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -58,7 +59,7 @@ public final class BrokerQuestion {
    */
   public static OptionalInt whoAnswers(
       Endpoint address, int expected, int brokers, Duration timeout) throws IOException {
-    return whoAnswers(address, new ListenerSecurity.Plaintext(), expected, brokers, timeout);
+    return whoAnswers(address, new ListenerProtocol.Plaintext(), expected, brokers, timeout);
   }
 
   /**
@@ -122,7 +123,7 @@ public final class BrokerQuestion {
    */
   public static Map<Integer, Endpoint> advertised(Endpoint address, Duration timeout)
       throws IOException {
-    return advertised(address, new ListenerSecurity.Plaintext(), timeout);
+    return advertised(address, new ListenerProtocol.Plaintext(), timeout);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.text.ControllerErrors;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -48,7 +49,7 @@ public record ControllerLook(
    */
   public static ControllerLook at(
       List<VoterPlan> voters, Function<VoterPlan, Optional<Endpoint>> access, Duration limit) {
-    return at(voters, access, new ListenerSecurity.Plaintext(), limit);
+    return at(voters, access, new ListenerProtocol.Plaintext(), limit);
   }
 
   /**

@@ -7,7 +7,7 @@ import dev.slipway.core.internal.user.TrustStores;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Pem;

@@ -1,13 +1,13 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
-import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import java.util.List;
@@ -62,7 +62,7 @@ public record ClientLogin(String user, ListenerPlan listener) {
         plan,
         user,
         preferred,
-        listener -> listener.security() instanceof ListenerSecurity.GivenSasl);
+        listener -> listener.security() instanceof ListenerProtocol.GivenSasl);
   }
 
   /**

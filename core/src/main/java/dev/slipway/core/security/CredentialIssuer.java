@@ -3,7 +3,7 @@ package dev.slipway.core.security;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;

@@ -1,5 +1,6 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.CheckReturnValue;
@@ -113,7 +114,7 @@ public record Credentials(Map<String, String> files) {
                           + quoted(token)
                           + ";")));
     }
-    return new ListenerSecurity.WithCredentials(security.protocol(), settings);
+    return new ListenerProtocol.WithCredentials(security.protocol(), settings);
   }
 
   /** Returns the value of {@code sasl.jaas.config} for a password, for other processes. */

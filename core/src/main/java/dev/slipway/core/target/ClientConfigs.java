@@ -1,7 +1,7 @@
 package dev.slipway.core.target;
 
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.UserPlan;
 import java.util.Map;
 import java.util.Properties;

@@ -8,15 +8,13 @@ import dev.slipway.core.plan.SecurityPlan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
-/**
- * Creates and restores backups with the Kafka clients.
- *
- * @hidden
- */
-@API(status = API.Status.INTERNAL)
-public final class KafkaBackups implements BackupProvider {
+/** Makes the backups and restores of this module available to deployments. */
+final class KafkaBackups {
+  private KafkaBackups() {}
+
+  /** The service provider for backups. */
+  public static final class Provider implements BackupProvider {
   @Override
   public Backup backup(String cluster, Map<String, Object> clientSettings) {
     return new KafkaBackup(
@@ -46,4 +44,5 @@ public final class KafkaBackups implements BackupProvider {
         SecurityPlan.of(plan),
         progress -> {});
   }
+}
 }

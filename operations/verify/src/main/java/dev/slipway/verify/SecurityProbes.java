@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.access.ClientPermissions;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.text.BrokerSubject;
@@ -14,7 +15,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.VoterPlan;
@@ -76,7 +77,7 @@ final class SecurityProbes {
     ClusterPlan cluster = plan.cluster();
     Map<String, Attempts> all = new LinkedHashMap<>();
     for (ListenerPlan listener : cluster.listeners()) {
-      if (listener.security() instanceof ListenerSecurity.Plaintext
+      if (listener.security() instanceof ListenerProtocol.Plaintext
           && PortAccess.of(cluster, listener).isUnlimited()) {
         notes.add("every client of " + listener.kafkaName() + " has all permissions");
         continue;

@@ -1,11 +1,11 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.verify.internal.request.KafkaErrors.NO_BROKER;
 import static dev.slipway.verify.internal.request.KafkaErrors.SILENT_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
 import java.time.Duration;
@@ -95,7 +95,7 @@ class CausesTest {
     List<Endpoint> addresses = List.of(new Endpoint("a", 1), new Endpoint("b", 1));
     List<BrokerAddresses> listeners =
         Stream.of("CLIENT", "EXTERNAL")
-            .map(name -> new Door(name, new ListenerSecurity.Plaintext(), addresses))
+            .map(name -> new Door(name, new ListenerProtocol.Plaintext(), addresses))
             .map(listener -> new BrokerAddresses(listener, List.of(0, 1)))
             .toList();
     return new Causes(List.of(results), listeners, Optional.of("CLIENT"), Set.of("EXTERNAL"))

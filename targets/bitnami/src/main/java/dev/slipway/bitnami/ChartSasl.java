@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslSpec;
@@ -155,7 +156,7 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
   ListenerSecurity atBrokers() {
     return spec.interBrokerUser()
         .map(user -> login(spec.interBrokerMechanism(), user))
-        .orElseGet(ListenerSecurity.Plaintext::new);
+        .orElseGet(ListenerProtocol.Plaintext::new);
   }
 
   /**

@@ -1,10 +1,10 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.ZooKeeperClient;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
@@ -213,7 +213,7 @@ record ChartZooKeeper(ChartNodes servers, ReleaseFindings findings) {
     try (PlainForwarder server =
             PlainForwarder.open(new PodPort(servers.names().get(0), clientPort()), dialer);
         ZooKeeperClient client =
-            ZooKeeperClient.open(server.endpoint(), new ListenerSecurity.Plaintext(), "")) {
+            ZooKeeperClient.open(server.endpoint(), new ListenerProtocol.Plaintext(), "")) {
       List<String> others =
           client.children("/").stream()
               .filter(znode ->

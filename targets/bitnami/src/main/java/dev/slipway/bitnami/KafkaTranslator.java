@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
@@ -11,7 +12,6 @@ import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.exposure.LoadBalancerPerBroker;
@@ -95,7 +95,7 @@ final class KafkaTranslator {
                 PortForwardDialer.of(client, brokers.namespace()),
                 brokers,
                 listeners,
-                sasl.map(ChartSasl::atBrokers).orElseGet(ListenerSecurity.Plaintext::new),
+                sasl.map(ChartSasl::atBrokers).orElseGet(ListenerProtocol.Plaintext::new),
                 findings)
             : Optional.empty();
     Optional<String> version = Versions.running(brokers, running.flatMap(ReleaseKafka::release));

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.migration.RehearsalRunner;
 import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.internal.time.Timeout;
@@ -25,23 +26,19 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Rehearses migrations to KRaft in child JVMs, with one ZooKeeper server and brokers without
  * records.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
-public final class EmbeddedRehearsals implements Rehearsal.Runner {
+final class EmbeddedRehearsals {
+  private EmbeddedRehearsals() {}
 
-  /** Creates a runner; called by {@link java.util.ServiceLoader}. */
-  public EmbeddedRehearsals() {}
-
+  /** The service provider for rehearsals. */
+  public static final class Provider implements RehearsalRunner {
   @Override
   public Rehearsal run(KraftMigration migration, ZooKeeperMetadata metadata, TimeLimit limit) {
-    return run(
+    return EmbeddedRehearsals.run(
         migration,
         metadata,
         EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
@@ -49,6 +46,7 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
               draft.limit = Timeout.exact(limit.limit());
               draft.startsWarm = false;
             }));
+  }
   }
 
   static Rehearsal run(

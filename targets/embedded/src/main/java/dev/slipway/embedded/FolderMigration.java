@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.migration.RehearsalRunner;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.progress.MigrationProgress;
@@ -149,7 +150,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
     List<Problem> problems = problems(metadata);
     return problems.isEmpty()
         ? EmbeddedRehearsals.run(migration, metadata, options)
-        : Rehearsal.refused(problems, metadata);
+        : RehearsalRunner.refused(problems, metadata);
   }
 
   private EmbeddedDeployment launch(ClusterSpec stage) {

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.BrokerPlan;
@@ -8,7 +9,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
@@ -46,7 +47,7 @@ record LoopbackAccess(ClusterPlan plan) implements Access {
 
   /** Returns the protocol of a listener, with the specified password of a user if it has SASL. */
   private ListenerSecurity withPassword(String user, ListenerPlan listener) {
-    if (!(listener.security() instanceof ListenerSecurity.GivenSasl) || lacksLogin(listener)) {
+    if (!(listener.security() instanceof ListenerProtocol.GivenSasl) || lacksLogin(listener)) {
       return listener.security();
     }
     KafkaSpec kafka = plan.spec().kafka();
@@ -65,7 +66,7 @@ record LoopbackAccess(ClusterPlan plan) implements Access {
   String adminBootstrap() {
     ListenerPlan first = plan.listeners().get(0);
     return bootstrap(
-        SecurityPlan.of(plan).isPresent() || first.security() instanceof ListenerSecurity.GivenSasl
+        SecurityPlan.of(plan).isPresent() || first.security() instanceof ListenerProtocol.GivenSasl
             ? plan.interBrokerListener()
             : first);
   }
@@ -105,7 +106,7 @@ record LoopbackAccess(ClusterPlan plan) implements Access {
 
   /** Checks whether only the user knows how to authenticate at a listener. */
   private boolean lacksLogin(ListenerPlan listener) {
-    return listener.security() instanceof ListenerSecurity.GivenSasl
+    return listener.security() instanceof ListenerProtocol.GivenSasl
         && SaslUsers.isInSettings(plan.spec());
   }
 

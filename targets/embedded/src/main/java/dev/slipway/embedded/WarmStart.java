@@ -1,9 +1,9 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.SecurityPlan;
 import java.util.Map;
@@ -75,6 +75,6 @@ final class WarmStart {
         && staticSettings(plan, options).isPresent()
         && SecurityPlan.of(plan).isEmpty()
         && plan.listeners().stream()
-            .allMatch(listener -> listener.security() instanceof ListenerSecurity.Plaintext);
+            .allMatch(listener -> listener.security() instanceof ListenerProtocol.Plaintext);
   }
 }

@@ -10,7 +10,7 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.TimeLimit;

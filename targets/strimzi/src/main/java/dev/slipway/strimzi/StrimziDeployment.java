@@ -8,7 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;

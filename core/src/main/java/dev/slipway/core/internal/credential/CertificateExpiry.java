@@ -3,7 +3,7 @@ package dev.slipway.core.internal.credential;
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.ProbeResult;

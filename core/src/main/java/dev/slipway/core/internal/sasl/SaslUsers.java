@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.sasl;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.SaslMechanism;
@@ -108,8 +109,8 @@ public record SaslUsers(SaslSpec spec) {
 
   /** Returns the protocol with the credentials of a client. */
   public static ListenerSecurity login(SaslMechanism mechanism, String user, String password) {
-    String protocol = new ListenerSecurity.GivenSasl().protocol();
-    return new ListenerSecurity.WithCredentials(
+    String protocol = new ListenerProtocol.GivenSasl().protocol();
+    return new ListenerProtocol.WithCredentials(
         protocol,
         Map.of(
             "security.protocol",
@@ -136,10 +137,10 @@ public record SaslUsers(SaslSpec spec) {
       return true;
     }
     if (kafka.sasl().isEmpty()) {
-      return !(listener.security() instanceof ListenerSecurity.GivenSasl);
+      return !(listener.security() instanceof ListenerProtocol.GivenSasl);
     }
     return isUnlimited(
-        listener.security() instanceof ListenerSecurity.GivenSasl
+        listener.security() instanceof ListenerProtocol.GivenSasl
             ? new SaslUsers(kafka.sasl().get()).clientUser(kafka.settings())
             : UserPlan.ANONYMOUS,
         kafka.settings());

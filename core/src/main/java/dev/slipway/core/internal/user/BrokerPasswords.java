@@ -3,7 +3,7 @@ package dev.slipway.core.internal.user;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;

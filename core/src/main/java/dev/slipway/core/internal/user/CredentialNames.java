@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.user;
 
 import dev.slipway.core.model.ListenerSecuritySpec;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.UserPlan;
 import java.util.Optional;

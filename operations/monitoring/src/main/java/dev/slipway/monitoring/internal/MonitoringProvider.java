@@ -9,7 +9,7 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;

@@ -154,7 +154,7 @@ class SpecPatchesTest {
 
     PodSpec pod =
         brokers(
-                KubernetesRenderer.renderStage(
+                ManifestRenderer.renderStage(
                     Planner.plan(spec, KubernetesFacts.builder().build()),
                     Rendering.CURRENT,
                     ProviderSource.create(),

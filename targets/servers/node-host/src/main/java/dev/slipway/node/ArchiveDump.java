@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-import org.apiguardian.api.API;
 
 /**
  * Creates the class-data archive of child JVMs. It runs in a process of its own, which continues
@@ -25,11 +24,8 @@ import org.apiguardian.api.API;
  * <p>An archive is written under another name, tested, and then renamed, so that other processes
  * never see a partly written one. Its name ends with the checksum of its contents. The file lock
  * ends with this process. Partly written files are deleted by the next process.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
-public final class ArchiveDump {
+final class ArchiveDump {
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
 

@@ -22,15 +22,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
-import org.apiguardian.api.API;
 
 /**
  * The main class of a child JVM, which executes the commands of its parent.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
-public final class NodeHost {
+final class NodeHost {
 
   /** The beginning of the name of each thread that executes a request. */
   static final String REQUEST_THREAD = "request-";

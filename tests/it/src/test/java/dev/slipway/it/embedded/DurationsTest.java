@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -316,7 +316,7 @@ class DurationsTest {
   static Door clientListener(EmbeddedDeployment kafka) {
     return new Door(
         "CLIENT",
-        new ListenerSecurity.Plaintext(),
+        new ListenerProtocol.Plaintext(),
         Stream.of(kafka.bootstrapServers().split(",", -1))
             .map(broker -> broker.split(":", 2))
             .map(broker -> new Endpoint(broker[0], Integer.parseInt(broker[1])))

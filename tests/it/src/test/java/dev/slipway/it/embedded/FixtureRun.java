@@ -1,10 +1,11 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.target.TestTargetProvider;
+import java.util.ServiceLoader;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.embedded.EmbeddedDeployment;
-import dev.slipway.embedded.EmbeddedTestTargets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,14 @@ record FixtureRun(Map<?, ?> settings) implements TestRun {
 
   EmbeddedDeployment deploy(ClusterSpec spec, boolean isReused) {
     return (EmbeddedDeployment)
-        new EmbeddedTestTargets().open(this).deploy(new TestTarget.Request(spec, false, isReused));
+        embedded().open(this).deploy(new TestTarget.Request(spec, false, isReused));
+  }
+
+  private static TestTargetProvider embedded() {
+    return ServiceLoader.load(TestTargetProvider.class).stream()
+        .map(ServiceLoader.Provider::get)
+        .filter(provider -> provider.name().equals("embedded"))
+        .findFirst()
+        .orElseThrow();
   }
 }

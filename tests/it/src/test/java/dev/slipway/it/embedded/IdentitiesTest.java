@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +10,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -238,7 +238,7 @@ class IdentitiesTest {
         .forEach((name, value) -> settings.put(name, value.toString()));
     return new SecurityRequests(
             Endpoint.parse(kafka.bootstrapServers("sso")),
-            new ListenerSecurity.WithCredentials("SASL_SSL", settings),
+            new ListenerProtocol.WithCredentials("SASL_SSL", settings),
             Until.LIMIT)
         .authenticates();
   }

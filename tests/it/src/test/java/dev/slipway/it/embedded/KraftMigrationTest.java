@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.it.embedded.MigratedClusters.assertElectsLeaders;
 import static dev.slipway.it.embedded.MigratedClusters.assertFilled;
@@ -18,7 +19,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.TimeLimit;
@@ -136,7 +136,7 @@ class KraftMigrationTest {
     try (EmbeddedDeployment kafka = target.deploy(ZOOKEEPER);
         ZooKeeperClient client =
             ZooKeeperClient.open(
-                kafka.plan().servers().get(0).client(), new ListenerSecurity.Plaintext(), "")) {
+                kafka.plan().servers().get(0).client(), new ListenerProtocol.Plaintext(), "")) {
       kafka.broker(1).stop();
       kafka.broker(0).stop();
       String topic = "/brokers/topics/lost";
@@ -187,7 +187,7 @@ class KraftMigrationTest {
     try (EmbeddedDeployment kafka = target.deploy(until(Phase.DUAL_WRITE, ZOOKEEPER, KRAFT));
         ZooKeeperClient client =
             ZooKeeperClient.open(
-                kafka.plan().servers().get(0).client(), new ListenerSecurity.Plaintext(), "")) {
+                kafka.plan().servers().get(0).client(), new ListenerProtocol.Plaintext(), "")) {
       // After this change has reached ZooKeeper, the controller doesn't overwrite others.
       fill(kafka, "both");
       Until.met(() -> !client.readTrees(List.of("/config/users/both")).isEmpty());

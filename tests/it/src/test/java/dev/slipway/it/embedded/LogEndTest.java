@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,7 +68,7 @@ class LogEndTest {
 
   private static LogEnd end(EmbeddedDeployment kafka, int broker) throws IOException {
     Endpoint address = Endpoint.parse(kafka.bootstrapServers().split(",", -1)[broker]);
-    ListenerSecurity security = new ListenerSecurity.Plaintext();
+    ListenerSecurity security = new ListenerProtocol.Plaintext();
     List<LogEnd> ends = new ArrayList<>();
     try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, Until.LIMIT)) {
       new ReplicaLogClient((key, version, body) ->

@@ -1,10 +1,10 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
@@ -46,7 +46,7 @@ class ReportedSettingsTest {
       assertThat(
               BrokerQuestion.metadataLevel(
                   Endpoint.parse(kafka.bootstrapServers().split(",", -1)[0]),
-                  new ListenerSecurity.Plaintext(),
+                  new ListenerProtocol.Plaintext(),
                   Until.LIMIT))
           .isEqualTo(21);
     }

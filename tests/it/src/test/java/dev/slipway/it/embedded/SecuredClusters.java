@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -113,7 +114,7 @@ public final class SecuredClusters {
     ListenerSecurity security =
         settings.containsKey("ssl.keystore.location")
             ? kafka.plan().listener(listener).security()
-            : new ListenerSecurity.WithCredentials("SSL", settings);
+            : new ListenerProtocol.WithCredentials("SSL", settings);
     List<BigInteger> numbers = new ArrayList<>();
     for (String broker : kafka.bootstrapServers(listener).split(",", -1)) {
       Endpoint address = Endpoint.parse(broker);

@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,7 +12,6 @@ import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -61,7 +61,7 @@ class TopicChangesTest {
             .open(
                 new Door(
                     "CLIENT",
-                    new ListenerSecurity.Plaintext(),
+                    new ListenerProtocol.Plaintext(),
                     Stream.of(kafka.bootstrapServers().split(",", -1))
                         .map(Endpoint::parse)
                         .toList()));

@@ -1,12 +1,12 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.PartitionReplicas;
@@ -86,7 +86,7 @@ class UncleanElectionTest {
                 .open(
                     new Door(
                         "CLIENT",
-                        new ListenerSecurity.Plaintext(),
+                        new ListenerProtocol.Plaintext(),
                         Stream.of(kafka.bootstrapServers().split(",", -1))
                             .map(Endpoint::parse)
                             .toList()))) {

@@ -1,5 +1,6 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.BrokerQuestion;
@@ -255,7 +255,7 @@ class VerifyFailuresTest {
 
           @Override
           public List<Door> doors() {
-            return List.of(new Door("EXTERNAL", new ListenerSecurity.Plaintext(), exchanged));
+            return List.of(new Door("EXTERNAL", new ListenerProtocol.Plaintext(), exchanged));
           }
         };
 
@@ -284,7 +284,7 @@ class VerifyFailuresTest {
 
           @Override
           public List<Door> doors() {
-            return List.of(new Door("EXTERNAL", new ListenerSecurity.Plaintext(), addresses()));
+            return List.of(new Door("EXTERNAL", new ListenerProtocol.Plaintext(), addresses()));
           }
         };
 

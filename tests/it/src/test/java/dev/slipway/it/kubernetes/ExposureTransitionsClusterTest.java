@@ -1,5 +1,6 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.clusterIpPerBroker;
 import static dev.slipway.exposure.Exposures.hostPort;
@@ -200,7 +201,7 @@ class ExposureTransitionsClusterTest {
             .extracting(ConfigEntry::source)
             .containsOnly(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
       }
-      if (Collections.disjoint(before, pods(name)) && !kafka.plan().listenersChangeLive()) {
+      if (Collections.disjoint(before, pods(name)) && !LiveListeners.canChange(kafka.plan())) {
         for (int id = 0; id < former.size(); id++) {
           assertThat(log(kafka.plan().brokers().get(id)))
               .as("%s: broker %s started with its former address", path, id)
@@ -208,7 +209,7 @@ class ExposureTransitionsClusterTest {
         }
       }
       addresses = List.of(kafka.bootstrapServers("external").split(",", -1));
-      if (next == Exposure.LOAD_BALANCER && kafka.plan().listenersChangeLive()) {
+      if (next == Exposure.LOAD_BALANCER && LiveListeners.canChange(kafka.plan())) {
         changeByHand(kafka);
         Until.met(() ->
             target.diff(spec).steps().stream()

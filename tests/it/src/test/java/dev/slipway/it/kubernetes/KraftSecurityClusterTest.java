@@ -1,11 +1,11 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.it.embedded.SecuredClusters.CHECKOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.SecurityRequests;
@@ -119,7 +119,7 @@ class KraftSecurityClusterTest extends SecurityTestBase {
       count +=
           new SecurityRequests(
                       Endpoint.parse(broker),
-                      new ListenerSecurity.WithCredentials("SASL_SSL", settings),
+                      new ListenerProtocol.WithCredentials("SASL_SSL", settings),
                       Until.LIMIT)
                   .authenticates()
               ? 1

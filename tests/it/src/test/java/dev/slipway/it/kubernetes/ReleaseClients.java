@@ -1,11 +1,11 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
@@ -74,7 +74,7 @@ final class ReleaseClients implements AutoCloseable {
             .map(chart ->
                 BrokerForwarder.open(
                         "CLIENT",
-                        new ListenerSecurity.Plaintext(),
+                        new ListenerProtocol.Plaintext(),
                         pods,
                         PortForwardDialer.of(client, chart.namespace()))
                     .withAddedBrokers(id ->

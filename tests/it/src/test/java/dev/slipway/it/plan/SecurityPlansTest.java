@@ -1,5 +1,6 @@
 package dev.slipway.it.plan;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.mesh.istio.Istio.istio;
@@ -14,7 +15,6 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.planning.Planner;
@@ -134,7 +134,7 @@ class SecurityPlansTest {
                 .secured(security -> security.user("billing", user -> user.produce("payments"))));
 
     assertThat(plan.listener("client").security())
-        .isEqualTo(new ListenerSecurity.Sasl(false, false));
+        .isEqualTo(new ListenerProtocol.Sasl(false, false));
     assertThat(SecurityPlan.of(plan).orElseThrow().users())
         .extracting(UserPlan::name)
         .containsExactly("billing");

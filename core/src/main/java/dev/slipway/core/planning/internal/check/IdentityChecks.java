@@ -12,7 +12,7 @@ import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

@@ -8,7 +8,7 @@ import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.model.Secrets;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

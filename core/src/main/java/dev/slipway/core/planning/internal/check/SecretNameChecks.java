@@ -12,7 +12,7 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.plan.BrokerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;

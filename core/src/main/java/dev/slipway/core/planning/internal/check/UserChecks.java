@@ -8,7 +8,7 @@ import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.input;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.sasl.SaslUsers;
@@ -13,7 +14,7 @@ import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -51,14 +52,14 @@ public record ListenerProtocols(PlanningContext inputs) {
 
   private ListenerSecurity withoutTls(Predicate<SaslSpec> hasSasl) {
     return inputs.sasl().filter(hasSasl).isPresent()
-        ? new ListenerSecurity.GivenSasl()
-        : new ListenerSecurity.Plaintext();
+        ? new ListenerProtocol.GivenSasl()
+        : new ListenerProtocol.Plaintext();
   }
 
   /** Returns the protocol of a listener for clients. */
   public ListenerSecurity of(String name) {
     if (name.equals(CLIENT) && inputs.hasSaslInSettings()) {
-      return new ListenerSecurity.GivenSasl();
+      return new ListenerProtocol.GivenSasl();
     }
     if (inputs.security().isEmpty()) {
       return withoutTls(sasl -> new SaslUsers(sasl).listeners().contains(name));
@@ -73,11 +74,11 @@ public record ListenerProtocols(PlanningContext inputs) {
                 || certificateSources(listener) > 0);
     return switch (specified(listener).orElseGet(() -> byDefault(listener, inMesh))) {
       case MUTUAL_TLS -> mutualTls();
-      case SCRAM_SHA_512 -> new ListenerSecurity.Sasl(tls, false);
-      case SERVICE_ACCOUNT_TOKEN -> new ListenerSecurity.Sasl(tls, true);
-      case NONE -> tls ? new ListenerSecurity.Tls() : new ListenerSecurity.Plaintext();
-      case EXTERNAL_TLS -> new ListenerSecurity.ExternalTls();
-      case OAUTH -> new ListenerSecurity.OAuth(tls);
+      case SCRAM_SHA_512 -> new ListenerProtocol.Sasl(tls, false);
+      case SERVICE_ACCOUNT_TOKEN -> new ListenerProtocol.Sasl(tls, true);
+      case NONE -> tls ? new ListenerProtocol.Tls() : new ListenerProtocol.Plaintext();
+      case EXTERNAL_TLS -> new ListenerProtocol.ExternalTls();
+      case OAUTH -> new ListenerProtocol.OAuth(tls);
     };
   }
 

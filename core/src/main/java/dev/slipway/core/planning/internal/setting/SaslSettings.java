@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.text.ClassNames;
@@ -7,7 +8,6 @@ import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -70,7 +70,7 @@ public final class SaslSettings {
         REASON);
     for (ListenerPlan listener : listeners) {
       if (listener.audience() != ListenerPlan.Audience.BROKERS
-          && listener.security() instanceof ListenerSecurity.GivenSasl) {
+          && listener.security() instanceof ListenerProtocol.GivenSasl) {
         sasl.mechanisms()
             .forEach(mechanism ->
                 addLogin(SecurityPlan.prefix(listener), mechanism, Optional.empty(), sasl.users()));

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.advice.Option;
@@ -14,8 +15,7 @@ import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
-import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
@@ -107,7 +107,7 @@ public final class SecuritySettings {
         .filter(listener -> listener.audience() != Audience.BROKERS)
         .forEach(listener -> {
           addListener(node, inputs, listener, tls.folder());
-          if (listener.security() instanceof ListenerSecurity.OAuth) {
+          if (listener.security() instanceof ListenerProtocol.OAuth) {
             inputs
                 .security()
                 .get()
@@ -131,10 +131,10 @@ public final class SecuritySettings {
           folder + "/" + SecurityPlan.keyStore(listener),
           RENEWAL);
     }
-    if (listener.security() instanceof ListenerSecurity.Tls) {
+    if (listener.security() instanceof ListenerProtocol.Tls) {
       broker.topology(prefix + "ssl.client.auth", "requested", "clients need no certificate");
     }
-    if (listener.security() instanceof ListenerSecurity.ExternalTls) {
+    if (listener.security() instanceof ListenerProtocol.ExternalTls) {
       broker
           .topology(
               prefix + "ssl.truststore.location",

@@ -12,7 +12,7 @@ import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.UserUpdate;

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.write.KafkaAdmission;
@@ -11,7 +12,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
@@ -152,10 +153,10 @@ public final class KubernetesAccess
 
   @Override
   public ListenerSecurity as(String user, ListenerPlan listener) {
-    if (listener.security() instanceof ListenerSecurity.GivenSasl) {
+    if (listener.security() instanceof ListenerProtocol.GivenSasl) {
       return SaslPasswords.of(target.client(), plan).orElseThrow().at(listener);
     }
-    return listener.security() instanceof ListenerSecurity.Plaintext
+    return listener.security() instanceof ListenerProtocol.Plaintext
         ? listener.security()
         : credentials(user).as(user, listener);
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
@@ -13,7 +14,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.BrokerQuestion;
@@ -108,7 +109,7 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
           access
               .listenerAt(port)
               .map(listener -> access.as(MutualTls.ADMIN, listener))
-              .orElseGet(ListenerSecurity.Plaintext::new),
+              .orElseGet(ListenerProtocol.Plaintext::new),
           RESPONSE);
     }
   }

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.NamespacesSpec;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;

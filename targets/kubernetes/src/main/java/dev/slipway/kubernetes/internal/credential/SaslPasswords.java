@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SaslMechanism;
@@ -33,7 +34,7 @@ public record SaslPasswords(KubernetesClient client, ClusterSpec spec, SaslSpec 
   public ListenerSecurity atControllers() {
     return sasl.controllerUser()
         .map(user -> login(SaslMechanism.PLAIN, user))
-        .orElseGet(ListenerSecurity.Plaintext::new);
+        .orElseGet(ListenerProtocol.Plaintext::new);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
@@ -199,7 +200,7 @@ final class AddressUpdate {
     if (addresses(wanted).equals(addresses(access.plan())) && hasOtherBootstrap(wanted)) {
       return ChangeReason.BOOTSTRAP_ADDRESS_CHANGED.of();
     }
-    return wanted.listenersChangeLive() || addresses(wanted).equals(addresses(access.plan()))
+    return LiveListeners.canChange(wanted) || addresses(wanted).equals(addresses(access.plan()))
         ? ChangeReason.MORE_THAN_ADDRESSES.of()
         : ChangeReason.ADDRESSES_NEED_RESTART.of();
   }
@@ -257,7 +258,7 @@ final class AddressUpdate {
    * can't change while they run.
    */
   private static Optional<String> whyNotComplete(KubernetesAccess reached) {
-    if (!reached.plan().listenersChangeLive()) {
+    if (!LiveListeners.canChange(reached.plan())) {
       return Optional.empty();
     }
     try (ClusterAdmin admin = reached.admin()) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
@@ -528,7 +529,7 @@ public final class ClusterDeployer {
       return true;
     }
     return (context.planner().advertiseOwnNodes()
-            || (!plan.listenersChangeLive() && plan.followsPlacement()))
+            || (!LiveListeners.canChange(plan) && plan.followsPlacement()))
         && !context.planner().next().plan().brokers().equals(plan.brokers());
   }
 

@@ -8,7 +8,7 @@ import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.plan.WorkloadPlan;

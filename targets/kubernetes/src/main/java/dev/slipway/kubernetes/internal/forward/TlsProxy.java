@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.security.Credentials;

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -105,7 +106,7 @@ public final class DynamicConfigParts {
     return new DynamicConfigParts(
         plan,
         dynamic,
-        plan.listenersChangeLive()
+        LiveListeners.canChange(plan)
             ? plan.listeners().stream().filter(listener -> isSpecified(plan, listener)).toList()
             : List.of());
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.time.Deadline;
@@ -264,7 +265,7 @@ public final class AddressVerifier {
         listener,
         address,
         identifies,
-        (plan.listenersChangeLive()
+        (LiveListeners.canChange(plan)
                 ? "; the brokers run, and don't advertise this address"
                 : "; brokers that haven't restarted keep their addresses")
             + "\n  fix: make the address reachable from this computer, then deploy again. If the address is unreachable on purpose, first deploy without the old exposure");

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -61,7 +62,7 @@ public final class DynamicListeners {
    * configuration is deleted instead, because it must start with its new file.
    */
   public void keepCurrent() {
-    if (!plan.listenersChangeLive()) {
+    if (!LiveListeners.canChange(plan)) {
       return;
     }
     for (Change change : changes()) {
@@ -80,7 +81,7 @@ public final class DynamicListeners {
    */
   public boolean advertise() {
     List<Change> brokers = changes();
-    if (!plan.listenersChangeLive()) {
+    if (!LiveListeners.canChange(plan)) {
       brokers.forEach(this::deleteDynamicConfig);
       return false;
     }
@@ -111,7 +112,7 @@ public final class DynamicListeners {
   public boolean areAsPlanned() {
     return changes().stream()
         .allMatch(change ->
-            plan.listenersChangeLive()
+            LiveListeners.canChange(plan)
                 ? change.now.equals(change.wanted)
                     && !(change.isDynamic && change.inFile.equals(Optional.of(change.wanted)))
                 : !change.isDynamic);

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
@@ -66,7 +67,7 @@ public record ListenerChanges(
             .filter(ListenerPlan::opensOutside)
             .map(ListenerPlan::kafkaName)
             .toList();
-    if (plan.listenersChangeLive() || external.isEmpty()) {
+    if (LiveListeners.canChange(plan) || external.isEmpty()) {
       return false;
     }
     Map<String, BrokerListeners> files = BrokerConfigFiles.listeners(observed.light().toList());
@@ -99,7 +100,7 @@ public record ListenerChanges(
 
   private List<ChangeItem> changed() {
     List<ChangeItem> changed = new ArrayList<>();
-    if (!plan.listenersChangeLive()) {
+    if (!LiveListeners.canChange(plan)) {
       return changed;
     }
     Map<String, BrokerListeners> files = BrokerConfigFiles.listeners(observed.light().toList());

@@ -20,7 +20,7 @@ import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
-import dev.slipway.kubernetes.render.KubernetesRenderer;
+import dev.slipway.kubernetes.render.ManifestRenderer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -73,7 +73,7 @@ public final class InitialMetadata {
       return rendered;
     }
     Manifests hashed =
-        KubernetesRenderer.renderStage(
+        ManifestRenderer.renderStage(
             with(initial, plan, target.providers().json()),
             target.version(),
             target.providers(),

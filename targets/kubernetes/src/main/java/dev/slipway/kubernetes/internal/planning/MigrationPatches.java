@@ -1,12 +1,13 @@
 package dev.slipway.kubernetes.internal.planning;
 
+import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PatchSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.observe.AssumedFacts;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.render.KubernetesRenderer;
+import dev.slipway.kubernetes.render.ManifestRenderer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,8 +50,8 @@ final class MigrationPatches {
   }
 
   private static List<HasMetadata> render(ClusterSpec spec, TargetContext target) {
-    return KubernetesRenderer.render(
-            Planner.adopt(spec, AssumedFacts.of(spec)), target.version(), target.providers())
+    return ManifestRenderer.render(
+            Planner.adopt(spec, AssumedFacts.of(spec)), target.version(), target.providers(), Patches.none())
         .objects();
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.planning;
 
+import dev.slipway.core.migration.RehearsalRunner;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.KraftMigration;
@@ -56,7 +57,7 @@ public final class MigrationPlanner implements StagedChange {
    * refused.
    */
   public static Rehearsal rehearse(ClusterSpec spec, TargetContext target) {
-    Rehearsal.Runner runner = Rehearsal.Runner.load();
+    RehearsalRunner runner = RehearsalRunner.load();
     FactsReader reader = new FactsReader(target);
     KubernetesFacts facts = reader.read(spec);
     ClusterSpec resolved = new StorageReader(target.client()).resolve(spec, facts.deployed());
@@ -72,7 +73,7 @@ public final class MigrationPlanner implements StagedChange {
     problems.addAll(planner.problems(migration.deployed(), metadata));
     return problems.isEmpty()
         ? runner.run(migration, metadata, TimeLimit.in(target.options().limit().atPresentLoad()))
-        : Rehearsal.refused(problems, metadata);
+        : RehearsalRunner.refused(problems, metadata);
   }
 
   @Override

@@ -8,7 +8,7 @@ import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
-import dev.slipway.kubernetes.render.KubernetesRenderer;
+import dev.slipway.kubernetes.render.ManifestRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -28,14 +28,14 @@ import java.util.stream.Stream;
 public record RenderedPlan(ClusterPlan plan, Manifests manifests, List<HasMetadata> objects) {
   public static RenderedPlan of(
       ClusterPlan plan, ServerVersion version, ProviderSource providers, Patches patches) {
-    Manifests manifests = KubernetesRenderer.render(plan, version, providers, patches);
+    Manifests manifests = ManifestRenderer.render(plan, version, providers, patches);
     return new RenderedPlan(plan, manifests, manifests.objects());
   }
 
   /** Renders a plan that may lack objects and fields for the patches of its specification. */
   public static RenderedPlan ofStage(
       ClusterPlan plan, ServerVersion version, ProviderSource providers, Patches patches) {
-    Manifests manifests = KubernetesRenderer.renderStage(plan, version, providers, patches);
+    Manifests manifests = ManifestRenderer.renderStage(plan, version, providers, patches);
     return new RenderedPlan(plan, manifests, manifests.objects());
   }
 

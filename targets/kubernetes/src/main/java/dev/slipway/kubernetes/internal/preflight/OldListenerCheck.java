@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -18,7 +19,7 @@ public final class OldListenerCheck {
   public static void run(ClusterPlan deployed, ClusterPlan next) {
     for (ListenerPlan old : deployed.listeners()) {
       Optional<String> reason =
-          old.opensOutside() && !next.listenersChangeLive()
+          old.opensOutside() && !LiveListeners.canChange(next)
               ? whyNotKept(old, deployed, next)
               : Optional.empty();
       if (reason.isPresent()) {

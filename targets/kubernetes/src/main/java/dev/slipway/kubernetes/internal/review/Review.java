@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -230,7 +231,7 @@ public final class Review {
         deployed.ifPresent(before -> pods.addAll(pods(before, role)));
       }
     }
-    if (deployed.isPresent() && !goal.listenersChangeLive()) {
+    if (deployed.isPresent() && !LiveListeners.canChange(goal)) {
       // A broker that starts before it has its address restarts for it.
       goal.brokers().stream()
           .filter(broker ->

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
@@ -12,7 +13,6 @@ import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.detail.FieldPath;
@@ -128,8 +128,8 @@ public final class SpecRisks {
           AddedBootstrap added = new AddedBootstrap(former, listener, changes);
           if (!authentications(listener).containsAll(authentications(former))
               || !former.security().protocol().equals(listener.security().protocol())
-              || former.security() instanceof ListenerSecurity.GivenSasl
-                  != listener.security() instanceof ListenerSecurity.GivenSasl) {
+              || former.security() instanceof ListenerProtocol.GivenSasl
+                  != listener.security() instanceof ListenerProtocol.GivenSasl) {
             risks.add(ofListener(RiskCode.OTHER_PROTOCOL, name, former, listener));
           } else if (former.port() != listener.port() || mayMove(name, added)) {
             risks.add(ofListener(RiskCode.MOVED_LISTENER, name, former, listener));

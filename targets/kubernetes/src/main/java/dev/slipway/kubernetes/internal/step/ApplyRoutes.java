@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
@@ -101,7 +102,7 @@ final class ApplyRoutes implements DeploymentStep {
    * restart. Other brokers start without theirs, since some load balancers wait for a running pod.
    */
   private static List<String> lateServices(Rollout rollout) {
-    if (rollout.plan().listenersChangeLive()) {
+    if (LiveListeners.canChange(rollout.plan())) {
       return List.of();
     }
     Map<String, Pod> pods = rollout.difference().pods();

@@ -7,7 +7,7 @@ import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.UserUpdate;

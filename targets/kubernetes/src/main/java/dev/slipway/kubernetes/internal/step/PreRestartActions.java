@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
@@ -107,11 +108,11 @@ record PreRestartActions(
 
   private void beforeRestart(BrokerPlan node) {
     ClusterPlan plan = access.plan();
-    if (!plan.listenersChangeLive()
+    if (!LiveListeners.canChange(plan)
         && plan.listeners().stream().anyMatch(ListenerPlan::opensOutside)) {
       listeners.requireNewAddresses(access);
     }
-    if (!plan.usesKraft(NodeRole.BROKER) && !plan.listenersChangeLive()) {
+    if (!plan.usesKraft(NodeRole.BROKER) && !LiveListeners.canChange(plan)) {
       requests.run(() -> {
         try (ClusterAdmin admin = access.admin()) {
           new DynamicListeners(access, admin, tracker).deleteDynamicConfig(node.id());

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -62,7 +63,7 @@ final class UpdateListeners implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     ClusterPlan plan = rollout.plan();
-    if (plan.listenersChangeLive() && (plan.awaitsAddresses() || plan.followsPlacement())) {
+    if (LiveListeners.canChange(plan) && (plan.awaitsAddresses() || plan.followsPlacement())) {
       rollout.access().updatePlan(withAddresses(rollout));
     }
     rollout.setFormerListeners(rollout.context().listeners().ensure(rollout.access()));

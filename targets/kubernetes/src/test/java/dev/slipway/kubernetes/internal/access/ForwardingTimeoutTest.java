@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -39,7 +39,7 @@ class ForwardingTimeoutTest {
                 .open(
                     new Access.Door(
                         "INTERNAL",
-                        new ListenerSecurity.Plaintext(),
+                        new ListenerProtocol.Plaintext(),
                         List.of(ports.open(new PodPort("kafka-0", 9092), "orders"))),
                     ports::lastError)) {
       Until.met(() -> ports.lastError().filter(error -> error.contains("404")).isPresent());

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.kubernetes.internal.access.Until;
@@ -31,7 +31,7 @@ final class ForwardedCluster implements AutoCloseable {
     this.forwarder =
         BrokerForwarder.open(
             LISTENER,
-            new ListenerSecurity.Plaintext(),
+            new ListenerProtocol.Plaintext(),
             deployment.plan().brokers().stream()
                 .collect(Collectors.toMap(BrokerPlan::id, ForwardedCluster::target)),
             dialer);
@@ -94,7 +94,7 @@ final class ForwardedCluster implements AutoCloseable {
   BrokerForwarder forwarderOfFirstBroker() {
     return BrokerForwarder.open(
             LISTENER,
-            new ListenerSecurity.Plaintext(),
+            new ListenerProtocol.Plaintext(),
             Map.of(0, target(deployment.plan().brokers().get(0))),
             dialer)
         .withAddedBrokers(id -> target(deployment.plan().brokers().get(id)));

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.kubernetes.internal.access.Until;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import java.io.DataInputStream;
@@ -37,7 +37,7 @@ class ForwardingTest {
 
   private BrokerForwarder forwarder(FakeBroker broker) {
     return BrokerForwarder.open(
-        "CLIENT", new ListenerSecurity.Plaintext(), Map.of(0, broker.target()), dialer);
+        "CLIENT", new ListenerProtocol.Plaintext(), Map.of(0, broker.target()), dialer);
   }
 
   private static void frame(DataOutputStream out, byte... bytes) throws IOException {

@@ -1,10 +1,11 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.ApplyException;
@@ -39,7 +40,7 @@ record StrimziCredentials(KubernetesClient client, ClusterPlan plan, UserSecrets
    */
   ListenerSecurity as(String user, ListenerPlan listener, boolean isForwarded) {
     ListenerSecurity security = listener.security();
-    if (security instanceof ListenerSecurity.Plaintext) {
+    if (security instanceof ListenerProtocol.Plaintext) {
       return security;
     }
     Authentication ofAdmin =
@@ -54,7 +55,7 @@ record StrimziCredentials(KubernetesClient client, ClusterPlan plan, UserSecrets
     if (security.encrypts() && (isForwarded || StrimziPlanner.lacksHostNames(listener))) {
       settings.put("ssl.endpoint.identification.algorithm", "");
     }
-    return new ListenerSecurity.WithCredentials(security.protocol(), settings);
+    return new ListenerProtocol.WithCredentials(security.protocol(), settings);
   }
 
   /**

@@ -12,7 +12,7 @@ import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class SpecAttributeTest {
+class NormalizerTest {
   static Stream<Arguments> specs() {
     KafkaSpec kafka = KafkaSpec.builder().brokers(1).build();
     ZooKeeperSpec zookeeper = ZooKeeperSpec.builder().servers(1).build();
@@ -42,7 +42,7 @@ class SpecAttributeTest {
   void normalizesTextsLikeBuilders(Object spec, Supplier<Object> builder) {
     List<SpecAttribute> texts =
         SpecAttribute.of(spec).stream()
-            .filter(one -> one.format().isPresent() && !one.name().equals("rules"))
+            .filter(one -> one.annotation(Format.class).isPresent() && !one.name().equals("rules"))
             .toList();
 
     assertThat(texts).isNotEmpty();
@@ -55,7 +55,7 @@ class SpecAttributeTest {
       assertThat(text.read(SpecAttribute.build(builder.get(), attributes)))
           .as(text.name())
           .isNotEqualTo(given)
-          .isEqualTo(SpecAttribute.normalize(given, text.format().orElseThrow()));
+          .isEqualTo(Normalizer.normalize(given, text.annotation(Format.class).orElseThrow()));
     }
   }
 
@@ -73,7 +73,7 @@ class SpecAttributeTest {
   void returnsSameInstanceIfNothingChanges() {
     TopicSpec topic = TopicSpec.of("orders");
 
-    assertThat(SpecAttribute.normalize(topic, ImmutableTopicSpec.builder())).isSameAs(topic);
+    assertThat(Normalizer.normalize(topic, ImmutableTopicSpec.builder())).isSameAs(topic);
   }
 
   private record Exposure() implements ExposureSpec {
