@@ -1,7 +1,7 @@
 package dev.slipway.cli;
 
-import dev.slipway.core.advice.Operation;
-import dev.slipway.core.advice.Spelling;
+import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.advice.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.slipway.cli;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedClusterStatus;

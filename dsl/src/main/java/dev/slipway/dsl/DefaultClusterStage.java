@@ -7,7 +7,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MetadataQuorum;
-import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;

@@ -1,6 +1,6 @@
 package dev.slipway.dsl;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ZooKeeperSpec;

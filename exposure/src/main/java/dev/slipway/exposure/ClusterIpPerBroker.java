@@ -1,7 +1,7 @@
 package dev.slipway.exposure;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
 

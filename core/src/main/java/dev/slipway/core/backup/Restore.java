@@ -1,6 +1,6 @@
 package dev.slipway.core.backup;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.problem.BackupException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.slipway.core.facts;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.Toleration;
 import java.util.Collections;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import dev.slipway.core.internal.text.Durations;
 import dev.slipway.core.internal.text.InvalidValueException;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.TextFormat;
 import java.io.IOException;
 import java.time.Duration;

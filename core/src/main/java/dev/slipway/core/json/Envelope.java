@@ -2,7 +2,7 @@ package dev.slipway.core.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.slipway.core.json;
 
 import com.fasterxml.jackson.databind.JsonMappingException.Reference;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -7,7 +7,7 @@ import dev.slipway.core.internal.advice.PropertyForm;
 import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.json.EditedTree.Position;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.settings.NameSuggestion;
+import dev.slipway.core.internal.settings.NameSuggestion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.NodeConfig;

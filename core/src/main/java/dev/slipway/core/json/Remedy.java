@@ -8,7 +8,7 @@ import dev.slipway.core.internal.advice.PropertyForm;
 import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.internal.text.Durations;
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.settings.NameSuggestion;
+import dev.slipway.core.internal.settings.NameSuggestion;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.slipway.core.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.advice.Spelling;
+import dev.slipway.core.internal.advice.Spelling;
 import dev.slipway.core.internal.text.DocumentPlaces;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSpec;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.internal.yaml.YamlEvents;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.slipway.core.migration;
 
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

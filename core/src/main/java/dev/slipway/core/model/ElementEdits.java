@@ -1,5 +1,7 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.builder.SpecAttribute;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

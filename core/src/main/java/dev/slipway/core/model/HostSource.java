@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.slipway.core.internal.text.InvalidValueException;

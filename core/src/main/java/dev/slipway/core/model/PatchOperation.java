@@ -1,5 +1,7 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.slipway.core.internal.text.InvalidValueException;

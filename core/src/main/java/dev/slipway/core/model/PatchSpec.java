@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.slipway.core.internal.text.InvalidValueException;
 import java.util.List;

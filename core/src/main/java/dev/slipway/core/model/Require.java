@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.internal.text.Quantities;
 import java.time.Duration;

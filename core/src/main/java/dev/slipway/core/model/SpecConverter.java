@@ -2,7 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.slipway.core.internal.codec.SpecCodec;
-import dev.slipway.core.loading.ProviderSearch;
+import dev.slipway.core.internal.loading.ProviderSearch;
 
 /** Converts a {@link ClusterSpec} for the mappers of applications and of the Kubernetes client. */
 final class SpecConverter extends StdConverter<Object, ClusterSpec> {

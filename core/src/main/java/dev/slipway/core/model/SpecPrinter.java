@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.text.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;

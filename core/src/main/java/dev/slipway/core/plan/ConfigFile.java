@@ -1,6 +1,6 @@
 package dev.slipway.core.plan;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

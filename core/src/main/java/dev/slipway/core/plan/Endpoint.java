@@ -1,6 +1,6 @@
 package dev.slipway.core.plan;
 
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 
 /**
  * A host and a port.

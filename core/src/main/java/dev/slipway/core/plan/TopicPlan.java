@@ -1,6 +1,6 @@
 package dev.slipway.core.plan;
 
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

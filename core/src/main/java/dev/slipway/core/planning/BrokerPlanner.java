@@ -7,7 +7,7 @@ import dev.slipway.core.internal.version.KafkaDefect;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
-import dev.slipway.core.plan.ConfigDraft;
+import dev.slipway.core.planning.internal.setting.ConfigDraft;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;

@@ -3,7 +3,7 @@ package dev.slipway.core.probe;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.loading.ProviderSearch;
+import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;

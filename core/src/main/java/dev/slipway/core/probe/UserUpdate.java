@@ -1,6 +1,6 @@
 package dev.slipway.core.probe;
 
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;

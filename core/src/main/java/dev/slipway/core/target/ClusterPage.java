@@ -1,6 +1,6 @@
 package dev.slipway.core.target;
 
-import dev.slipway.core.loading.ProviderSearch;
+import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.probe.TimeLimit;
 import java.util.function.Supplier;
 

@@ -10,7 +10,7 @@ import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ListenerSpec;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;

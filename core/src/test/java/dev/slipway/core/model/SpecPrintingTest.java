@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.internal.text.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

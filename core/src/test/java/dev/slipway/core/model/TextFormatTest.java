@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import dev.slipway.core.planning.internal.check.SpecText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

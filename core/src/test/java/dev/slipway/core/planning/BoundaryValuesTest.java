@@ -28,7 +28,7 @@ import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ConfigDraft;
+import dev.slipway.core.planning.internal.setting.ConfigDraft;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeConfig;

@@ -43,7 +43,7 @@ import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.SpreadSpec;

@@ -4,10 +4,10 @@ import static dev.slipway.core.planning.Samples.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.settings.Setting;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.Setting;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ConfigDraft;
+import dev.slipway.core.planning.internal.setting.ConfigDraft;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.planning.Planner;

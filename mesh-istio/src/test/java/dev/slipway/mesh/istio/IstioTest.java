@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.SpecKind;
-import dev.slipway.core.model.SpecText;
+import dev.slipway.core.planning.internal.check.SpecText;
 import dev.slipway.core.model.TextFormat;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.slipway.backup;
 
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
 import java.util.ArrayList;

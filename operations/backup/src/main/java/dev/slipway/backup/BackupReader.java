@@ -1,7 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.RecordFileReader.Run;
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.problem.BackupException;

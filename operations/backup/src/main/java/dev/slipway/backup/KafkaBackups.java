@@ -1,10 +1,10 @@
 package dev.slipway.backup;
 
 import dev.slipway.core.backup.Backup;
-import dev.slipway.core.backup.BackupProvider;
+import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.backup.Restore;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

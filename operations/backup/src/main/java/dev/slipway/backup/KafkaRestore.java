@@ -7,7 +7,7 @@ import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.backup.Restore;
 import dev.slipway.core.internal.restore.ExtendedRestore;
 import dev.slipway.core.internal.restore.RestoreAdmission;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.RequestRefusedException;

@@ -5,7 +5,7 @@ import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

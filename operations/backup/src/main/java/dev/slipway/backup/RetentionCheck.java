@@ -1,7 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Topic;
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.BackupException;
 import java.time.Instant;

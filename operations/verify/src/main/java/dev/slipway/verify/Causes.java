@@ -1,6 +1,6 @@
 package dev.slipway.verify;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.request.KafkaErrors;

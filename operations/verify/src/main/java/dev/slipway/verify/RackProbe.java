@@ -1,6 +1,6 @@
 package dev.slipway.verify;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;

@@ -1,6 +1,6 @@
 package dev.slipway.verify;
 
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.slipway.bitnami;
 
 import static dev.slipway.verify.internal.source.Literals.literal;
 
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExposureNeeds;

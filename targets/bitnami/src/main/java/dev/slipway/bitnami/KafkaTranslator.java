@@ -13,7 +13,7 @@ import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;

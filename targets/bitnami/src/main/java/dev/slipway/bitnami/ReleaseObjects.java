@@ -4,7 +4,7 @@ import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.manifest.LightKinds;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;

@@ -1,13 +1,13 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.migration.RehearsalRunner;
-import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.internal.migration.RehearsalRunner;
+import dev.slipway.core.internal.configuration.Configuration;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.internal.time.Timeout;
-import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.Rehearsal;
-import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.LayoutSpec;

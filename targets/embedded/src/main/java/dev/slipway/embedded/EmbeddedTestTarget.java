@@ -1,7 +1,7 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.configuration.Configuration;
-import dev.slipway.core.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;

@@ -1,6 +1,6 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerCatalog;

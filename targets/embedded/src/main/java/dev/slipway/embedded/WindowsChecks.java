@@ -1,6 +1,6 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.version.Version;

@@ -3,7 +3,7 @@ package dev.slipway.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.internal.configuration.Configuration;
 import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

@@ -2,7 +2,7 @@ package dev.slipway.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import org.junit.jupiter.api.Test;
 
 class DefaultImageTest {

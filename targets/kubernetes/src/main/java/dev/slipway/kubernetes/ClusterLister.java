@@ -7,7 +7,7 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.internal.state.origin.StateLocation;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.access.OpenLoadBalancers;
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;

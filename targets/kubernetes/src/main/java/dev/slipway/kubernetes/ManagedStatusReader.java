@@ -30,7 +30,7 @@ import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.internal.state.UnfinishedChanges;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
-import dev.slipway.kubernetes.render.SecretSource;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;

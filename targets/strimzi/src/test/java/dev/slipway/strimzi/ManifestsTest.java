@@ -10,7 +10,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
-import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;

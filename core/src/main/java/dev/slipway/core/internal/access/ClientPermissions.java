@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.access;
 
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package dev.slipway.core.internal.advice;
 
-import dev.slipway.core.advice.Spelling;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.slipway.core.internal.advice;
 
 /**
  * One or more options of a specification that a message names. {@code toString()} prints them in
- * the current {@link dev.slipway.core.advice.Spelling}.
+ * the current {@link dev.slipway.core.internal.advice.Spelling}.
  */
 public sealed interface Options permits Option, OptionCalls {
   /** An argument that the reader chooses. */

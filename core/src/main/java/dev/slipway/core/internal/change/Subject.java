@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.change;
 
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 
 /**
  * The part of a cluster that a {@link Delta} changes.

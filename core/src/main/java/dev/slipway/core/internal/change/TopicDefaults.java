@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.change;
 
-import dev.slipway.core.settings.Setting;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.Setting;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

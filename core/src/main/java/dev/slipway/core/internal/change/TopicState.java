@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.change;
 
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.TopicPlan;
 import java.util.ArrayList;
 import java.util.HashMap;

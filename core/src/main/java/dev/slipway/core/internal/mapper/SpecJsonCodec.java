@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.slipway.core.internal.codec.SpecCodec;
 import dev.slipway.core.json.SpecJson;
-import dev.slipway.core.loading.ProviderSearch;
+import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SpecKind;
 import java.io.UncheckedIOException;

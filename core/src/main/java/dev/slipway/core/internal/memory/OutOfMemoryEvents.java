@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.memory;
 
-import dev.slipway.core.loading.ProviderSearch;
+import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.target.Deployment;
 import java.util.Optional;
 import java.util.function.Consumer;

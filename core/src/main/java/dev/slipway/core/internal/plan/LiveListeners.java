@@ -3,7 +3,6 @@ package dev.slipway.core.internal.plan;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.SecurityPlan;
 import java.util.Optional;
 
 /** Decides whether the listeners of running brokers can change. */

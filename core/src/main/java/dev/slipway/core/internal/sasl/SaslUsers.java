@@ -9,7 +9,7 @@ import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

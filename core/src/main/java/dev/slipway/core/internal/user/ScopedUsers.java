@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.user;
 
-import dev.slipway.core.plan.AclPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.UserUpdate;
 import java.util.Optional;

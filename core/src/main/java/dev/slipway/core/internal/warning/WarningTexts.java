@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.warning;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;

@@ -3,8 +3,6 @@ package dev.slipway.core.internal.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.slipway.core.advice.Operation;
-import dev.slipway.core.advice.Spelling;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.slipway.core.internal.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

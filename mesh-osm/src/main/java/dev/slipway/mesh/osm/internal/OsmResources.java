@@ -3,8 +3,8 @@ package dev.slipway.mesh.osm.internal;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.kubernetes.internal.library.UnstableVersions;
 import dev.slipway.mesh.osm.OpenServiceMesh;
-import dev.slipway.mesh.osm.smi.SmiTcpRoute;
-import dev.slipway.mesh.osm.smi.TrafficTarget;
+import dev.slipway.mesh.osm.internal.smi.SmiTcpRoute;
+import dev.slipway.mesh.osm.internal.smi.TrafficTarget;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.stream.Stream;
 

@@ -7,7 +7,7 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.MonitoringPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

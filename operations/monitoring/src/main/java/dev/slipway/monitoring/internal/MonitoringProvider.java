@@ -12,7 +12,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.kubernetes.spi.CompanionProgram;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.MonitoringRenderer;

@@ -3,7 +3,7 @@ package dev.slipway.monitoring.internal;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.RenderContext;

@@ -1,6 +1,6 @@
 package dev.slipway.verify.existing;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;

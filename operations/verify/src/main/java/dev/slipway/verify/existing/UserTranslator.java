@@ -10,7 +10,7 @@ import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.verify.internal.existing.AclFormats;
 import dev.slipway.verify.internal.existing.Omissions;

@@ -12,7 +12,7 @@ import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Severity;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.change;
 
-import static dev.slipway.core.model.PrintableText.markup;
+import static dev.slipway.core.internal.text.PrintableText.markup;
 
 import dev.slipway.core.internal.warning.WarningTexts;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.change;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.warning.WarningTexts;
 import dev.slipway.core.plan.NodeRole;

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.change;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.internal.detail.DetailedList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.manifest;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.manifest;
 
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.mesh;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;

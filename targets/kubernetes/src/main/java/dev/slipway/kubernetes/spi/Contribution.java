@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.spi;
 
-import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.plan.NodeRole;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.spi;
 
-import dev.slipway.core.model.CheckReturnValue;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.PortPlan;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package dev.slipway.it.embedded;
 
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.probe.Pem;
-import dev.slipway.core.target.CertificateAuthority;
+import dev.slipway.core.internal.trust.CertificateAuthority;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

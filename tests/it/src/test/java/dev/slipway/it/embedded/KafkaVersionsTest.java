@@ -206,7 +206,7 @@ class KafkaVersionsTest {
       for (String line :
           Files.readAllLines(
               Path.of(
-                  "../../core/src/main/resources/dev/slipway/core/settings/first-versions.tsv"))) {
+                  "../../core/src/main/resources/dev/slipway/core/internal/settings/first-versions.tsv"))) {
         String[] row = line.split("\t", -1);
         if (row[0].equals("broker") && row[2].compareTo(version.substring(0, 3)) >= 0) {
           assertThat(names.contains(row[1])).as(line).isEqualTo(version.startsWith(row[2]));

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.migration.MetadataInventory.Kind;
-import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.slipway.core.migration.MetadataInventory.Kind;
-import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;

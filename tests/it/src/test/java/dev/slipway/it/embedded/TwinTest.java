@@ -12,7 +12,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.target.Deployment;

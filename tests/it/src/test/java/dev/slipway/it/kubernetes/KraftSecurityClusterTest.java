@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.it.embedded.SecuredClusters;

@@ -13,7 +13,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.it.plan.StoredStateCheck;
 import dev.slipway.kubernetes.internal.image.DataLayout;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.manifest.LightKinds;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.mesh.RenderedWorkload;
 import io.fabric8.kubernetes.api.model.HasMetadata;

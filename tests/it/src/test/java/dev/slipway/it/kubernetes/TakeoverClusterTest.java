@@ -18,7 +18,7 @@ import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.manifest.LightKinds;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.testing.ChartStandIn;
 import dev.slipway.testing.ChartStandIn.External;

@@ -20,7 +20,7 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.it.mesh.PolicyEvaluator.Caller;
 import dev.slipway.it.plan.StoredStateCheck;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.manifest.LightKinds;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;

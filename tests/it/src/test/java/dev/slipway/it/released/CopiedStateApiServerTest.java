@@ -16,7 +16,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.strimzi.StrimziTarget;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.StrimziDefinitions;

@@ -7,7 +7,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.verify.existing.Twin;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.slipway.it.released;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.render.OwnerObject;
-import dev.slipway.kubernetes.render.SecretSource;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

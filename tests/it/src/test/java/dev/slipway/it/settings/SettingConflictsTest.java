@@ -13,7 +13,7 @@ import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.PlannedSetting.Origin;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.testing.Repeat;
 import java.io.Writer;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.change.SettingValues;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(RestoreSystemProperties.class)
 class SettingsCatalogTest {
   private static final Path FILES =
-      Path.of("../../core/src/main/resources/dev/slipway/core/settings");
+      Path.of("../../core/src/main/resources/dev/slipway/core/internal/settings");
 
   /** The strings that Kafka splits or reads in any case after {@link ConfigDef} has parsed them. */
   private static final Pattern PARSED_FURTHER =

@@ -11,7 +11,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.ConfigMap;

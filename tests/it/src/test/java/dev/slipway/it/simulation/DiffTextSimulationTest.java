@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesTarget;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;

@@ -1,6 +1,6 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.backup.BackupProvider;
+import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.KubernetesDeployment;

@@ -15,7 +15,7 @@ import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;

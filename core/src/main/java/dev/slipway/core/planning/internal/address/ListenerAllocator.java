@@ -1,7 +1,7 @@
 package dev.slipway.core.planning.internal.address;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;

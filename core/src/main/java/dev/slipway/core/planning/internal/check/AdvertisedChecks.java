@@ -10,7 +10,7 @@ import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;

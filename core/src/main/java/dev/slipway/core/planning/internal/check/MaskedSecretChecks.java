@@ -1,12 +1,12 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.SaslSpec;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;

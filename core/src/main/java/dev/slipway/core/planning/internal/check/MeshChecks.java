@@ -7,7 +7,7 @@ import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshRules.Outsiders;
 import dev.slipway.core.model.MeshSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;

@@ -7,7 +7,7 @@ import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.MigrationSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

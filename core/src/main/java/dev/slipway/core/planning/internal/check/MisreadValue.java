@@ -1,7 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;

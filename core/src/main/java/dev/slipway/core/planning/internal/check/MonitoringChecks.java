@@ -1,6 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.metric.ExporterRules;

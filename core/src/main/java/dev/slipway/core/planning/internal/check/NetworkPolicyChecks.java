@@ -9,7 +9,7 @@ import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;

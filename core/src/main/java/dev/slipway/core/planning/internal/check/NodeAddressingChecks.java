@@ -9,7 +9,7 @@ import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.NodeAddressType;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;

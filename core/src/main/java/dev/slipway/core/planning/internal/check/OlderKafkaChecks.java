@@ -4,7 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.version.KafkaRelease;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
  * Refuses what the version of an embedded cluster lacks, and names the first version that has it.
  */
 final class OlderKafkaChecks {
-  private static final String TABLE = "/dev/slipway/core/settings/first-versions.tsv";
+  private static final String TABLE = "/dev/slipway/core/internal/settings/first-versions.tsv";
 
   private OlderKafkaChecks() {}
 

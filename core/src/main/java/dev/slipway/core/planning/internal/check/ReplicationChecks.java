@@ -1,7 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeConfig;

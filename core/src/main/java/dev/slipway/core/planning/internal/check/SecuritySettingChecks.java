@@ -6,7 +6,7 @@ import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

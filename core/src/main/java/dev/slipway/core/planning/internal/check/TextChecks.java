@@ -1,12 +1,11 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.HostSource;
-import dev.slipway.core.model.SpecText;
 import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.planning.internal.input.ConnectString;
 import dev.slipway.core.planning.internal.input.GoExpression;

@@ -1,6 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;

@@ -4,7 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

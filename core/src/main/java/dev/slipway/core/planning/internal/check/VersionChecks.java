@@ -7,7 +7,7 @@ import dev.slipway.core.internal.version.KafkaDefect;
 import dev.slipway.core.internal.version.KafkaRelease;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

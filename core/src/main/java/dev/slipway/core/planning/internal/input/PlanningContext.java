@@ -2,7 +2,7 @@ package dev.slipway.core.planning.internal.input;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
@@ -30,7 +30,7 @@ import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

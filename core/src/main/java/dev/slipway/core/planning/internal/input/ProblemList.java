@@ -1,6 +1,6 @@
 package dev.slipway.core.planning.internal.input;
 
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;

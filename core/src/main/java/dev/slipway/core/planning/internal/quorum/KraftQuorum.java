@@ -11,7 +11,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.TrafficEdge.Reason;
 import dev.slipway.core.plan.VoterPlan;

@@ -2,7 +2,7 @@ package dev.slipway.core.planning.internal.setting;
 
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.PlannedSetting.Origin;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

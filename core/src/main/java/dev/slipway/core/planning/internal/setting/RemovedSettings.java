@@ -1,6 +1,6 @@
 package dev.slipway.core.planning.internal.setting;
 
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.Map;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.SecurityStage;
 import java.util.HashMap;

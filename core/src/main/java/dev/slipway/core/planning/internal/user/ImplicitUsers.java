@@ -1,7 +1,7 @@
 package dev.slipway.core.planning.internal.user;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;

@@ -1,6 +1,6 @@
 package dev.slipway.verify.internal.existing;
 
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.Omission.Impact;

@@ -1,6 +1,6 @@
 package dev.slipway.verify.internal.request;
 
-import dev.slipway.core.loading.ContextLoader;
+import dev.slipway.core.internal.loading.ContextLoader;
 import dev.slipway.core.problem.OldLibraryException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ExposureSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

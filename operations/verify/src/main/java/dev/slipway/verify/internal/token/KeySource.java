@@ -1,6 +1,6 @@
 package dev.slipway.verify.internal.token;
 
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.bundle;
 
-import dev.slipway.core.configuration.UserFolder;
+import dev.slipway.core.internal.configuration.UserFolder;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;

@@ -1,7 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.configuration.Configuration;
-import dev.slipway.core.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import java.util.Locale;
 
 /** The use of the class-data archive of the servers at a start. */

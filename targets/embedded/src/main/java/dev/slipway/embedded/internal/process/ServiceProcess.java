@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.internal.configuration.Configuration;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;

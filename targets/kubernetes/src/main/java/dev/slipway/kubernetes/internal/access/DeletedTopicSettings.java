@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ListenerPlan;

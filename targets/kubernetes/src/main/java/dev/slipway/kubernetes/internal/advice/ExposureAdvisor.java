@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.advice;
 
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeSelection;

@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.kubernetes.internal.detail.Cause;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.FieldPath;

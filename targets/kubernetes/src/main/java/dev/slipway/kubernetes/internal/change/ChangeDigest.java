@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.change;
 
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.kubernetes.internal.detail.Cause;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;

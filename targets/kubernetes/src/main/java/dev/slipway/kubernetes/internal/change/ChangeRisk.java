@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.change;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.detail.RiskDetails;
 import dev.slipway.kubernetes.internal.detail.ValueChange;

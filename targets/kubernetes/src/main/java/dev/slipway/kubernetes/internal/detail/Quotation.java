@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.detail;
 
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.regex.Pattern;
 
 /** Quotes those names and values that a reader could take for a part of the diff's own syntax. */

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.detail;
 
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

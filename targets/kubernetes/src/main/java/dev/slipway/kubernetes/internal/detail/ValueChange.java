@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.detail;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.difference;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.finding.Findings;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Risk;

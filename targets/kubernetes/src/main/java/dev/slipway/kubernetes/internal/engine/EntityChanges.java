@@ -8,7 +8,7 @@ import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.json.SpecJson;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.UserUpdate;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.text.ShortList;

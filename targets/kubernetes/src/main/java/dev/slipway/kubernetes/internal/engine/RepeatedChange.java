@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.FailureCode;

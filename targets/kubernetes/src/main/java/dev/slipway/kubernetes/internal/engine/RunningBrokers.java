@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.FailureCode;

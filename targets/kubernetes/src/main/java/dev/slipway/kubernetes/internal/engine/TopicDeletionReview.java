@@ -7,7 +7,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.settings.NameSuggestion;
+import dev.slipway.core.internal.settings.NameSuggestion;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

@@ -7,7 +7,7 @@ import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.target.ClusterId;
+import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;

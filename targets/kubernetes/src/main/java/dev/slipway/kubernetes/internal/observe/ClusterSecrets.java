@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.observe;
 
-import dev.slipway.kubernetes.render.SecretSource;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;

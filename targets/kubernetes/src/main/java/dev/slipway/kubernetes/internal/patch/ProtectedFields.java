@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.patch;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.manifest.Labels;
 import java.util.ArrayList;
 import java.util.List;

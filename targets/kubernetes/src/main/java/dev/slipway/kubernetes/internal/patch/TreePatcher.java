@@ -9,7 +9,7 @@ import com.flipkart.zjsonpatch.JsonPatch;
 import com.flipkart.zjsonpatch.JsonPatchApplicationException;
 import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PatchOperation.Op;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 
 /**
  * Applies an operation of a JSON Patch to the tree of an object.

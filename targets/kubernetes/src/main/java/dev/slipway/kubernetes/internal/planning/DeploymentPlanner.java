@@ -4,7 +4,7 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;

@@ -20,7 +20,7 @@ import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
-import dev.slipway.kubernetes.render.ManifestRenderer;
+import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

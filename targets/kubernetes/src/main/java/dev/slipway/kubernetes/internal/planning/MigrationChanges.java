@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.internal.layout.NodeStorage;
-import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;

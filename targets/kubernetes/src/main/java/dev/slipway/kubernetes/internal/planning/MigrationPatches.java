@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.kubernetes.manifest.Patches;
-import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PatchSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.observe.AssumedFacts;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.render.ManifestRenderer;
+import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.pods;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.text.ClassNames;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PatchOperation;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
 import dev.slipway.kubernetes.internal.change.OptionChanges;

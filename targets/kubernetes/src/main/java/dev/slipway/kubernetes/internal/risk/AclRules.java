@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.risk;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.user.PlannedUsers;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;

@@ -5,8 +5,8 @@ import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.settings.Setting;
-import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.core.internal.settings.Setting;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;

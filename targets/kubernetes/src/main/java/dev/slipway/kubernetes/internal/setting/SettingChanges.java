@@ -10,7 +10,7 @@ import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
-import dev.slipway.kubernetes.render.DynamicSettings;
+import dev.slipway.kubernetes.internal.render.DynamicSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Collection;

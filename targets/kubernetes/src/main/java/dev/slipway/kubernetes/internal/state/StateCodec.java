@@ -5,7 +5,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.state.origin.StateLocation;
 import dev.slipway.kubernetes.internal.state.origin.StateVersion;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.Collections;

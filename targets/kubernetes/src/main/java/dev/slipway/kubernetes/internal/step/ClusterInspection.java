@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ExistingZooKeeper;

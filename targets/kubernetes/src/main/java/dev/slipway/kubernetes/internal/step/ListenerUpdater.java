@@ -17,7 +17,7 @@ import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.setting.KeptSettings;
-import dev.slipway.kubernetes.render.DynamicSettings;
+import dev.slipway.kubernetes.internal.render.DynamicSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

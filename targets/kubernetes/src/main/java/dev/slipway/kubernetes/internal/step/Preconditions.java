@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.access.OpenLoadBalancers;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.problem.FailureCode;

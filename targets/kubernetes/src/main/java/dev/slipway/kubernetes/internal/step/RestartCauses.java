@@ -25,7 +25,7 @@ import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.render.DynamicSettings;
+import dev.slipway.kubernetes.internal.render.DynamicSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;

@@ -9,7 +9,7 @@ import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TransientErrors;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import dev.slipway.kubernetes.render.StrangerPod;
+import dev.slipway.kubernetes.internal.render.StrangerPod;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.text.Finding;
@@ -12,7 +12,7 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.NodeSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.takeover;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;

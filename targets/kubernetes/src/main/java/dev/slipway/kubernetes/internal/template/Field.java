@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

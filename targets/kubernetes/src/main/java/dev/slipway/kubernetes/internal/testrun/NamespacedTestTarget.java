@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.testrun;
 
-import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;

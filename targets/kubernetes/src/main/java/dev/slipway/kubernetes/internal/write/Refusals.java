@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.write;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.risk.RiskCode;

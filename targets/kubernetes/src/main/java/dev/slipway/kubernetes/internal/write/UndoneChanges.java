@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.write;
 
-import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.Set;

@@ -16,7 +16,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.risk.RiskCode;

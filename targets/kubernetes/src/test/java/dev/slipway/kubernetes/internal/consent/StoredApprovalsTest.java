@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
@@ -14,7 +14,7 @@ import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StoredApproval;
 import dev.slipway.kubernetes.internal.state.TestStates;
 import dev.slipway.kubernetes.internal.state.Unfinished;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.TopicSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.change.Risk;

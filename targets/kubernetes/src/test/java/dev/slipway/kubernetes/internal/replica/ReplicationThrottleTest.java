@@ -13,7 +13,7 @@ import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

@@ -11,7 +11,7 @@ import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;

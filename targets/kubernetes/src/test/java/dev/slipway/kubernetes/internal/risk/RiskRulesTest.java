@@ -11,7 +11,7 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.AclSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.state.origin.StateVersion;
-import dev.slipway.kubernetes.render.SecretSource;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;

@@ -11,7 +11,7 @@ import dev.slipway.core.target.Target;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.KubernetesTestTargets;
+import dev.slipway.kubernetes.internal.provider.KubernetesTestTargets;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Namespace;

@@ -10,7 +10,7 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.AclSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.state.KeptValues;
 import dev.slipway.kubernetes.internal.state.TopicSetting;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.Set;

@@ -10,7 +10,7 @@ import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NamespacesSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;

@@ -10,7 +10,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.core.target.ClusterId;
+import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.call.Locked;

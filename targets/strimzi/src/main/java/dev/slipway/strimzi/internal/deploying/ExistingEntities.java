@@ -4,7 +4,7 @@ import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;

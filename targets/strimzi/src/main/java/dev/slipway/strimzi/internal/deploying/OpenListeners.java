@@ -3,7 +3,7 @@ package dev.slipway.strimzi.internal.deploying;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.access.SourceRanges;
-import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.util.ArrayList;
 import java.util.Collections;

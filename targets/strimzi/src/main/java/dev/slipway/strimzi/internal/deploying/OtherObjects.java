@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
-import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;

@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;

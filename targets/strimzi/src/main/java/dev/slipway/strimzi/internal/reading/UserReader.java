@@ -7,7 +7,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.strimzi.internal.rendering.UserRenderer;
 import dev.slipway.strimzi.internal.resource.Names;

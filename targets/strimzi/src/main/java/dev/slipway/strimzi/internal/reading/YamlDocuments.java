@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.internal.yaml.YamlEvents;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.strimzi.internal.reading.YamlNodes.Size;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PodSpec;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.Allotment;

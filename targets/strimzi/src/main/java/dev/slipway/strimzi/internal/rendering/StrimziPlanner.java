@@ -31,7 +31,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;

@@ -1,6 +1,6 @@
 package dev.slipway.node.internal.warm;
 
-import dev.slipway.core.target.ClusterId;
+import dev.slipway.core.internal.layout.ClusterId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

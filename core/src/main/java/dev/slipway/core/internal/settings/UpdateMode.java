@@ -1,0 +1,20 @@
+package dev.slipway.core.internal.settings;
+
+import org.apiguardian.api.API;
+
+/**
+ * The ways in which a new value of a setting takes effect.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public enum UpdateMode {
+  /** The server has to be restarted. */
+  READ_ONLY,
+  /** A running broker accepts the value, for itself alone. */
+  PER_BROKER,
+  /** Running brokers accept the value, for one broker or for all of them. */
+  CLUSTER_WIDE,
+  /** Running brokers accept the value, for one topic. */
+  PER_TOPIC
+}

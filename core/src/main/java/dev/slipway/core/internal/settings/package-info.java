@@ -1,0 +1,22 @@
+/**
+ * Catalogs of the settings of each server version, generated from the server's jars.
+ *
+ * <ul>
+ *   <li>A <em>setting</em> is a name in the server's configuration: {@code num.io.threads}.
+ *   <li>A <em>catalog</em> holds all settings of one kind of configuration of one server version.
+ *   <li>A <em>prefix</em> is a namespace for plug-ins, in which all names count as known: {@code
+ *       rsm.config.*}.
+ *   <li>The <em>update mode</em> defines whether a running server accepts a new value.
+ * </ul>
+ *
+ * <pre>{@code
+ * SettingsCatalog broker = SettingsCatalog.kafkaBroker();
+ * broker.knows("num.io.thread"); // false
+ * broker.nearest("num.io.thread"); // Optional[num.io.threads]
+ * broker.rejectionOf("num.io.threads", "0"); // Optional[a 32-bit integer >= 1]
+ * }</pre>
+ */
+@NullMarked
+package dev.slipway.core.internal.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+package dev.slipway.mesh.osm.internal;
+
+import dev.slipway.mesh.osm.OpenServiceMesh;
+import dev.slipway.core.model.SpecKind;
+import org.apiguardian.api.API;
+
+/**
+ * Registers the JSON name of {@link OpenServiceMesh}. Loaded by {@link java.util.ServiceLoader}.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
+public final class OpenServiceMeshKind implements SpecKind {
+  /** Creates a provider; called by {@link java.util.ServiceLoader}. */
+  public OpenServiceMeshKind() {}
+
+  @Override
+  public String kind() {
+    return OpenServiceMesh.KIND;
+  }
+
+  @Override
+  public Class<?> type() {
+    return OpenServiceMesh.class;
+  }
+}
