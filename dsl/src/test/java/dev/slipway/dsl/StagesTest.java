@@ -67,7 +67,7 @@ class StagesTest {
     try (InputStream in =
         Objects.requireNonNull(stage.getResourceAsStream(stage.getSimpleName() + ".class"))) {
       assertThat(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))
-          .contains("Ldev/slipway/core/model/CheckReturnValue;");
+          .contains("Ldev/slipway/core/internal/builder/CheckReturnValue;");
     }
   }
 

@@ -31,7 +31,6 @@ public class SnippetContext {
               "dev.slipway.core.plan.*",
               "dev.slipway.core.planning.*",
               "dev.slipway.core.probe.*",
-              "dev.slipway.core.internal.settings.*",
               "dev.slipway.core.target.*",
               "dev.slipway.embedded.*",
               "dev.slipway.junit5.*",

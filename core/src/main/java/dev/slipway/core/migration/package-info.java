@@ -1,4 +1,4 @@
-/** The migration from ZooKeeper to KRaft: its phases, its checks and its rehearsal. */
+/** The result of a rehearsal of the migration from ZooKeeper to KRaft. */
 @NullMarked
 package dev.slipway.core.migration;
 

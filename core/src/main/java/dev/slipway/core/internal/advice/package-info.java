@@ -1,4 +1,4 @@
-/** The options of a specification that messages name, as values. */
+/** The options and operations that messages name, and their spelling. They are printed as Java for a program, and as commands and flags for the command. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {

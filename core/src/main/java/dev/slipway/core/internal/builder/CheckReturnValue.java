@@ -5,7 +5,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 
 /**
  * Marks methods whose result must be used, since the call has no other effect. On a type, it
@@ -15,9 +14,7 @@ import org.apiguardian.api.API;
  *
  * @see <a href="https://errorprone.info/bugpattern/CheckReturnValue">Error Prone:
  *     CheckReturnValue</a>
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.CLASS)

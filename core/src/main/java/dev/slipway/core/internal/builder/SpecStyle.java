@@ -5,17 +5,13 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apiguardian.api.API;
 import org.immutables.value.Value;
 
 /**
  * The settings with which Immutables generates the values of the model. Generated classes are
  * immutable and package-private. Their builders are strict, and implement the builder interface
  * that each value declares.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.CLASS)
 @JsonSerialize

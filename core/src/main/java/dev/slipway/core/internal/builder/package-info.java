@@ -1,4 +1,4 @@
-/** The failures of generated builders. */
+/** The settings, annotations and failures of generated builders, and the attributes of their values. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.slipway.core.internal.builder;

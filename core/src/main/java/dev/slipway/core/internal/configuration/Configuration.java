@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Reads the settings of a test run and of a user. The first of these sources that has a value is
@@ -23,10 +22,7 @@ import org.apiguardian.api.API;
  *
  * <p>Blanks around a value are ignored, and so is an empty value. Each unknown name is logged once,
  * as a warning.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class Configuration {
   private static final Set<String> WARNINGS = ConcurrentHashMap.newKeySet();
 

@@ -4,16 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * A setting of a test run or of a user that Slipway reads, with its type, default and description.
  *
  * @param <T> the type of its value
  * @see Configuration
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class ConfigurationProperty<T> {
   static final String PREFIX = "slipway.";
 

@@ -4,16 +4,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The folders of a user for caches and configuration.
  *
  * @see <a href="https://specifications.freedesktop.org/basedir-spec/latest/">XDG Base Directory
  *     Specification</a>
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class UserFolder {
   private UserFolder() {}
 

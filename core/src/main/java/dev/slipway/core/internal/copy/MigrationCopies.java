@@ -11,14 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Derives the specifications before and after a migration to KRaft, and compares them.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class MigrationCopies {
   private MigrationCopies() {}
 

@@ -3,15 +3,11 @@ package dev.slipway.core.internal.layout;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.UUID;
-import org.apiguardian.api.API;
 
 /**
  * A generator for the ids of clusters in KRaft mode. A target generates the id once and stores it
  * with the data.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class ClusterId {
   private ClusterId() {}
 

@@ -1,4 +1,4 @@
-/** The ids, names, folders and storage of nodes, with their defaults. */
+/** The id of a cluster, and the ids, names, folders and storage of nodes, with their defaults. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {

@@ -18,7 +18,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The requirements of all exposures in a specification. A target uses them to decide which facts to
@@ -28,9 +27,7 @@ import org.apiguardian.api.API;
  * @param names the names of the external listeners, in the order of the specification
  * @param needs the requirements of each external listener, in the same order
  * @param entrances the requirements of other exposed ports, by their path in the specification
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record ListenerNeeds(
     int brokers,
     List<String> names,

@@ -1,15 +1,11 @@
 package dev.slipway.core.internal.loading;
 
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the context class loader of a thread for libraries that load classes by name.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class ContextLoader {
   private ContextLoader() {}
 

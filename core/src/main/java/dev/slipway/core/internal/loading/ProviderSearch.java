@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +17,7 @@ import org.jspecify.annotations.Nullable;
  * and listed in the error if there is no other provider.
  *
  * @param <S> the service interface
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class ProviderSearch<S> {
   private final Class<S> contract;
   private final Map<String, S> found = new LinkedHashMap<>();

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Divides a migration from ZooKeeper to KRaft, or its rollback, into phases.
@@ -23,9 +22,7 @@ import org.apiguardian.api.API;
  * @param deployed the stored specification, with the phase that was begun last
  * @param wanted the specification to deploy
  * @param holdsBeforeFinalizing whether the migration stops while it can be rolled back
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record KraftMigration(
     ClusterSpec deployed, ClusterSpec wanted, boolean holdsBeforeFinalizing) {
   private static final List<Phase> FORWARD =

@@ -28,7 +28,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Reads and compares the metadata in ZooKeeper and in the controllers of a running cluster. Each
@@ -38,9 +37,7 @@ import org.apiguardian.api.API;
  * @param access the access to its nodes
  * @param limit the time limit for all calls together
  * @param discardsDifferences whether a migration or its rollback goes on although the stores differ
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record MetadataStores(
     ClusterPlan plan, Access access, TimeLimit limit, boolean discardsDifferences) {
   private static final Duration INTERVAL = Duration.ofMillis(250);

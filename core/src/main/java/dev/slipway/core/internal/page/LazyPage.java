@@ -4,15 +4,11 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.ClusterPage;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The page of one deployment, which is opened at its first use and closed with the deployment.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class LazyPage implements AutoCloseable {
   private @Nullable ClusterPage page;
   private boolean closed;

@@ -1,4 +1,4 @@
-/** Contributions of other modules to the web page of a cluster. */
+/** The web page of a deployment, and the contributions of other modules to it. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * An access control list entry (ACL) that allows or denies one operation to a user.
@@ -23,9 +22,7 @@ import org.apiguardian.api.API;
  * @param host the address of the client as Kafka compares it, or {@code *}
  * @see <a href="https://kafka.apache.org/39/documentation.html#security_authz">Kafka: authorization
  *     and ACLs</a>
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record AclPlan(
     String user,
     String resource,

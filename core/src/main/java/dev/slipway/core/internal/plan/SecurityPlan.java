@@ -25,9 +25,7 @@ import org.apiguardian.api.API;
  * @param cluster the plan of the cluster
  * @param spec the specified security
  * @param folder the folder in which the nodes find their certificates
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder) {
   /**
    * The user without permissions with which a verification tests the authorizer. No user of a

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A user of a secured cluster.
@@ -31,9 +30,7 @@ import org.apiguardian.api.API;
  * @param serviceAccount the ServiceAccount whose tokens identify the user
  * @param acls the permissions
  * @param quotas the quotas, by their names in Kafka
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record UserPlan(
     String name,
     String principal,

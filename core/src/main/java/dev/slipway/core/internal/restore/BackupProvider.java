@@ -7,14 +7,10 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.MissingProviderException;
 import java.util.Map;
 import java.util.ServiceLoader;
-import org.apiguardian.api.API;
 
 /**
  * Makes and restores backups; found by {@link ServiceLoader}.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public interface BackupProvider {
   /**
    * Returns a backup of a running cluster. It isn't started yet.

@@ -1,4 +1,4 @@
-/** The interfaces by which a target locks a restore and admits its requests. */
+/** The provider of backups, and the interfaces by which a target locks a restore and admits its requests. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {"dev.slipway.backup.*", "dev.slipway.kubernetes.*"})

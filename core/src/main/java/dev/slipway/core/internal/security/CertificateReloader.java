@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Makes running brokers read the certificates and trusted CAs of their listeners again. Kafka
@@ -38,9 +37,7 @@ import org.apiguardian.api.API;
  * @param plan the security of the cluster
  * @param access the access to single brokers
  * @param admin the client that sends the requests
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record CertificateReloader(SecurityPlan plan, SecuredAccess access, ClusterAdmin admin) {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);

@@ -14,16 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * A user and the listener at which it connects.
  *
  * @param user the name of the user
  * @param listener the listener
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record ClientLogin(String user, ListenerPlan listener) {
   /**
    * Returns the login of Slipway at the first of these listeners at which it has all permissions,

@@ -12,15 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The keys, certificates, passwords and tokens of a secured cluster, or some of them.
  *
  * @param files the texts by the names of their files
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record Credentials(Map<String, String> files) {
   /** The credentials of a new cluster. */
   public static final Credentials NONE = new Credentials(Map.of());

@@ -5,7 +5,6 @@ import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.UserUpdate;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * The users of a plan with their stored passwords.
@@ -14,9 +13,7 @@ import org.apiguardian.api.API;
  * @param credentials the credentials of all users
  * @param formerPrincipals the principals of earlier plans
  * @param access the access to single brokers
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record StoredUsers(
     SecurityPlan plan, Credentials credentials, Set<String> formerPrincipals, SecuredAccess access)
     implements UserUpdate {

@@ -10,14 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Finds the known name that is most similar to an unknown one.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class NameSuggestion {
   /** Matches the prefixes with which container images mark environment variables for settings. */
   private static final Pattern ORIGIN =

@@ -1,7 +1,6 @@
 package dev.slipway.core.internal.settings;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A setting as ZooKeeper or Kafka declares it.
@@ -15,9 +14,7 @@ import org.apiguardian.api.API;
  * @param brokerSetting for a topic's setting, the broker setting that is its default
  * @param validValues the valid values, if there are restrictions beyond the type, as the server
  *     describes them
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record Setting(
     String name,
     SettingType type,

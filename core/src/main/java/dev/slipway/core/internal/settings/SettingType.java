@@ -1,13 +1,9 @@
 package dev.slipway.core.internal.settings;
 
-import org.apiguardian.api.API;
 
 /**
  * The type of a setting's value.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public enum SettingType {
   /** {@code true} or {@code false}, in any case. */
   BOOLEAN,

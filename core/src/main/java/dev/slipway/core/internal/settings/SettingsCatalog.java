@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Kafka reserves for plug-ins count as known. Others, such as the settings of a metrics reporter,
  * don't; therefore an unknown name of a broker or a ZooKeeper server is reported as a warning.
  * Kafka always refuses unknown settings of a topic.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class SettingsCatalog {
   private static final String LISTENER_PREFIX = "listener.name.";
 

@@ -1,13 +1,9 @@
 package dev.slipway.core.internal.settings;
 
-import org.apiguardian.api.API;
 
 /**
  * The ways in which a new value of a setting takes effect.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public enum UpdateMode {
   /** The server has to be restarted. */
   READ_ONLY,

@@ -8,13 +8,6 @@
  *       rsm.config.*}.
  *   <li>The <em>update mode</em> defines whether a running server accepts a new value.
  * </ul>
- *
- * <pre>{@code
- * SettingsCatalog broker = SettingsCatalog.kafkaBroker();
- * broker.knows("num.io.thread"); // false
- * broker.nearest("num.io.thread"); // Optional[num.io.threads]
- * broker.rejectionOf("num.io.threads", "0"); // Optional[a 32-bit integer >= 1]
- * }</pre>
  */
 @NullMarked
 package dev.slipway.core.internal.settings;

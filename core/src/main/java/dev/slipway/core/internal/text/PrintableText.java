@@ -2,14 +2,10 @@ package dev.slipway.core.internal.text;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Formats texts for messages: on one line, with limited length and without secrets.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class PrintableText {
   private static final int MAX_LENGTH = 200;
 

@@ -2,14 +2,10 @@ package dev.slipway.core.internal.text;
 
 import java.util.List;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * Recognizes the settings that contain a secret, so that their values can be masked.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class Secrets {
   /** The text that replaces a secret. */
   public static final String MASK = "(hidden)";

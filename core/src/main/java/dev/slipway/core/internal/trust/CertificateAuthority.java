@@ -4,14 +4,10 @@ import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.problem.MissingProviderException;
 import java.util.List;
 import java.util.ServiceLoader;
-import org.apiguardian.api.API;
 
 /**
  * Issues the certificates of a secured cluster. All texts are in the PEM format.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public interface CertificateAuthority {
   /** Returns the certificate that clients and nodes have to trust. */
   String certificate();

@@ -1,4 +1,4 @@
-/** The CAs of clients that are not the cluster's own. */
+/** The CA of a cluster, and the CAs of clients that are not the cluster's own. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {"dev.slipway.embedded.*", "dev.slipway.kubernetes.*", "dev.slipway.tls.*"})

@@ -2,14 +2,10 @@ package dev.slipway.mesh.istio.internal;
 
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.core.model.SpecKind;
-import org.apiguardian.api.API;
 
 /**
  * Registers the JSON name of {@link Istio}. Loaded by {@link java.util.ServiceLoader}.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class IstioKind implements SpecKind {
   /** Creates a provider; called by {@link java.util.ServiceLoader}. */
   public IstioKind() {}

@@ -2,14 +2,10 @@ package dev.slipway.mesh.osm.internal;
 
 import dev.slipway.mesh.osm.OpenServiceMesh;
 import dev.slipway.core.model.SpecKind;
-import org.apiguardian.api.API;
 
 /**
  * Registers the JSON name of {@link OpenServiceMesh}. Loaded by {@link java.util.ServiceLoader}.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class OpenServiceMeshKind implements SpecKind {
   /** Creates a provider; called by {@link java.util.ServiceLoader}. */
   public OpenServiceMeshKind() {}

@@ -4,14 +4,10 @@ import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * Serves the pages of clusters with the HTTP server of the JDK.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class PageProvider implements ClusterPage.Provider {
 
   /** Creates a provider; called by {@link java.util.ServiceLoader}. */

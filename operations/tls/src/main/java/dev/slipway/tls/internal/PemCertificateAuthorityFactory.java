@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -13,10 +12,7 @@ import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * Creates certificate authorities with keys of their own.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class PemCertificateAuthorityFactory implements CertificateAuthority.Factory {
   /** Creates a factory; called by {@link java.util.ServiceLoader}. */
   public PemCertificateAuthorityFactory() {}

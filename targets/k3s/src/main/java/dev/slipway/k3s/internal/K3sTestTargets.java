@@ -9,16 +9,12 @@ import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
 import dev.slipway.kubernetes.internal.provider.KubernetesTestTargets;
 import java.util.ServiceLoader;
-import org.apiguardian.api.API;
 
 /**
  * The provider of the test target {@code k3s}, loaded by {@link ServiceLoader}. One container
  * serves the whole test run, with one namespace for each cluster. The setting {@code
  * slipway.k3s.image} selects another image than {@value K3sTarget#DEFAULT_IMAGE}.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class K3sTestTargets implements TestTargetProvider {
   /** Creates a provider; called by {@link ServiceLoader}. */
   public K3sTestTargets() {}

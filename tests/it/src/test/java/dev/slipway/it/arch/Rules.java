@@ -75,21 +75,28 @@ final class Rules {
               BASE + "core.plan..",
               BASE + "core.facts..",
               BASE + "core.internal.access..",
+              BASE + "core.internal.builder..",
+              BASE + "core.internal.copy..",
+              BASE + "core.internal.listener..",
+              BASE + "core.internal.plan..",
               BASE + "core.planning..",
               BASE + "core.problem..",
               BASE + "core.replica..",
               BASE + "core.json..",
-              BASE + "core.settings..",
+              BASE + "core.internal.settings..",
               BASE + "dsl..",
               BASE + "exposure..",
               BASE + "mesh..",
               BASE + "kubernetes.render..",
+              BASE + "kubernetes.internal.render..",
               BASE + "kubernetes.internal.image..",
               BASE + "kubernetes.mesh..",
               BASE + "kubernetes.spi..",
               "..fixture.pure..")
           .or(
               within(
+                  BASE + "core.internal.text.PrintableText",
+                  BASE + "core.internal.text.Secrets",
                   BASE + "kubernetes.internal.advice.ExposureAdvisor",
                   BASE + "kubernetes.internal.advice.KubernetesDistribution",
                   BASE + "kubernetes.internal.observe.NodeReader"))
@@ -135,8 +142,8 @@ final class Rules {
       Set.of(
           BASE + "backup.FolderStore.WRITTEN_HERE",
           // Each thread has its own value, for the time of a call.
-          BASE + "core.advice.Spelling.CURRENT",
-          BASE + "core.configuration.Configuration.WARNINGS",
+          BASE + "core.internal.advice.Spelling.CURRENT",
+          BASE + "core.internal.configuration.Configuration.WARNINGS",
           BASE + "core.internal.mapper.SpecJsonCodec.LAST",
           BASE + "embedded.internal.bundle.Checksum.KNOWN",
           BASE + "embedded.internal.port.FileLockPortHolder.HELD_HERE",
@@ -316,7 +323,7 @@ final class Rules {
   static final ArchRule EXPOSURE_REQUIREMENTS_ARE_READ_ONCE =
       noClasses()
           .that(
-              not(within(BASE + "core.facts.ListenerNeeds"))
+              not(within(BASE + "core.internal.listener.ListenerNeeds"))
                   .as("do not read the requirements for all planners (ListenerNeeds)"))
           .should()
           .callMethodWhere(
@@ -352,8 +359,8 @@ final class Rules {
                       BASE + "core.internal.system.FileRetry",
                       BASE + "core.internal.system.FileTree",
                       BASE + "core.internal.text.UserText",
-                      BASE + "core.configuration.UserFile",
-                      BASE + "core.configuration.UserFolder"))
+                      BASE + "core.internal.configuration.UserFile",
+                      BASE + "core.internal.configuration.UserFolder"))
                   .as("neither connect to nodes nor read the user's files"))
           .should()
           // A Path names a file, like a string, and opens none. The other two convert text.
@@ -600,7 +607,7 @@ final class Rules {
               not(within(
                       BASE + "backup.TopicRestorer",
                       BASE + "core.probe.TimeLimit",
-                      BASE + "core.security.GivenCertificate",
+                      BASE + "core.internal.security.GivenCertificate",
                       BASE + "embedded.internal.process.IdleJvms",
                       BASE + "embedded.internal.process.SocketProcess",
                       BASE + "junit5.change.Ledger",
@@ -623,7 +630,7 @@ final class Rules {
               "..fixture.core..")
           // It chooses only the wording of advice, and no decision depends on that.
           .and()
-          .haveNameNotMatching(BASE + "core.advice.Spelling(\\$1)?")
+          .haveNameNotMatching(BASE + "core.internal.advice.Spelling(\\$1)?")
           .should()
           .dependOnClassesThat()
           .areAssignableTo(ThreadLocal.class)

@@ -133,7 +133,7 @@ final class WriteRules {
           // The records that a twin gets from its original.
           BASE + "verify.existing.RecordCopier",
           // A record that the user sends from the page.
-          BASE + "page.RecordSender",
+          BASE + "page.internal.RecordSender",
           // The records of the demo, which uses only the public API.
           BASE + "quickstart.MessageRoundTrip");
 
@@ -175,7 +175,7 @@ final class WriteRules {
       noClasses()
           .that(
               not(Rules.within(
-                      BASE + "core.migration.ZnodeWriter", BASE + "core.probe.ZooKeeperClient"))
+                      BASE + "core.internal.migration.ZnodeWriter", BASE + "core.probe.ZooKeeperClient"))
                   .as("are not ZnodeWriter"))
           .should()
           .accessTargetWhere(

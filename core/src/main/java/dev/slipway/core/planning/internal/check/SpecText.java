@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A text of a specification together with its location.
@@ -25,9 +24,7 @@ import org.apiguardian.api.API;
  * @param place the path of the attribute, such as {@code kafka.image}
  * @param format the declared format of the text
  * @param value the text
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record SpecText(String place, TextFormat format, String value) {
   private static final String MODEL = ClusterSpec.class.getPackageName();
 

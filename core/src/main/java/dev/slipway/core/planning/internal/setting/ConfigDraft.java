@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The incomplete configuration of a node. Some settings depend on facts that aren't known yet, so
@@ -17,9 +16,7 @@ import org.apiguardian.api.API;
  * @param name the name of the file
  * @param settings the settings that are complete, in order
  * @param awaited the settings that aren't complete; at least one
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record ConfigDraft(String name, List<PlannedSetting> settings, List<Awaited> awaited)
     implements NodeConfig {
   /**

@@ -26,10 +26,7 @@ import org.apiguardian.api.API;
  *
  * <p>Cost: the account needs {@code create}, {@code get}, {@code list}, {@code patch} and {@code
  * delete} of namespaces, and the Role of {@code docs/kubernetes.md} in all of them.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class KubernetesTestTargets implements TestTargetProvider {
   /** Creates an instance for {@link ServiceLoader}. */
   public KubernetesTestTargets() {}

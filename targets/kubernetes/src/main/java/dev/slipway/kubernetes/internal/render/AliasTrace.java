@@ -8,16 +8,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A ConfigMap that records a namespace of clients in which the cluster has Services. It is created
  * before these Services and removed after them. So they are found even if a changed specification
  * does not mention the namespace, or if a deployment was interrupted.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class AliasTrace {
   private static final String NAMESPACE = "namespace";
 

@@ -8,16 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The settings that all brokers accept at run time. They are no part of the hashes of pods.
  *
  * @see <a href="https://kafka.apache.org/39/documentation.html#dynamicbrokerconfigs">Kafka:
  *     updating broker configs</a>
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class DynamicSettings {
   private final SettingsCatalog catalog;
 

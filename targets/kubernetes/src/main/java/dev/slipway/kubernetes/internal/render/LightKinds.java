@@ -12,10 +12,7 @@ import org.apiguardian.api.API;
 /**
  * The kinds of objects that are removed from a cluster when it does not need them. They can be
  * created again at any time, since they are neither data nor workloads.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class LightKinds {
   private LightKinds() {}
 

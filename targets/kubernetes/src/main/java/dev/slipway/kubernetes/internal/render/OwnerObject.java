@@ -40,10 +40,7 @@ import org.apiguardian.api.API;
  * The ConfigMap that stores the state of a cluster: its specification, with references instead of
  * secrets, and its plan without secrets. Slipway reads it to attach to the cluster, and to detect
  * an existing cluster of the same name.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class OwnerObject {
   /**
    * The key of the specification, in the format of {@link SpecJson}. Each secret is replaced by a

@@ -3,14 +3,10 @@ package dev.slipway.kubernetes.internal.render;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Reads the objects that contain the secrets of a cluster, as far as the account may read them.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public interface SecretSource {
   /** Returns a Secret; empty if it does not exist or may not be read. */
   Optional<Secret> secret(String namespace, String name);

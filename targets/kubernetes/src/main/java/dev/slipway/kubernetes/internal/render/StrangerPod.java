@@ -33,10 +33,7 @@ import org.apiguardian.api.API;
  * A pod that tests the mesh from outside. It runs beside the brokers but is not part of their mesh,
  * connects to nodes in plaintext, logs the results, and ends. It has no label that a selector of
  * the cluster matches.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class StrangerPod {
   private static final long MAX_LIFE_SECONDS = 60;
   private static final int MAX_WEIGHT = 100;

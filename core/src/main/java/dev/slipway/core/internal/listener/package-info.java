@@ -1,0 +1,5 @@
+/** The requirements of the listeners of a specification. */
+@NullMarked
+package dev.slipway.core.internal.listener;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The provider of the target for tests. */
+@NullMarked
+package dev.slipway.kubernetes.internal.provider;
+
+import org.jspecify.annotations.NullMarked;
