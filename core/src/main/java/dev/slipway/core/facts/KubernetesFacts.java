@@ -155,19 +155,15 @@ public abstract non-sealed class KubernetesFacts implements TargetFacts {
   /** The text in the ConfigMap with rules for metrics. If unspecified, it was not read. */
   public abstract Optional<String> metricRules();
 
-  /** The features that the target doesn't support. If unspecified, it supports all features. */
-  public abstract Set<Feature> refused();
-
   @Override
   public Set<Feature> honoured() {
-    EnumSet<Feature> honoured = EnumSet.allOf(Feature.class);
-    honoured.removeAll(refused());
-
-    return honoured;
+    return EnumSet.allOf(Feature.class);
   }
 
   @Override
-  public abstract Set<Feature> ignored();
+  public Set<Feature> ignored() {
+    return Set.of();
+  }
 
   @Override
   public abstract Map<String, String> kafkaDefaults();
@@ -241,12 +237,6 @@ public abstract non-sealed class KubernetesFacts implements TargetFacts {
 
     /** Sets {@link KubernetesFacts#prometheusOperator()}. */
     Builder prometheusOperator(boolean served);
-
-    /** Adds elements to {@link KubernetesFacts#refused()}. */
-    Builder refused(Feature... features);
-
-    /** Adds elements to {@link KubernetesFacts#ignored()}. */
-    Builder ignored(Iterable<Feature> features);
 
     /** Sets {@link KubernetesFacts#metricRules()}. */
     Builder metricRules(String text);

@@ -26,7 +26,6 @@ public abstract non-sealed class LoopbackFacts implements TargetFacts {
 
   LoopbackFacts() {}
 
-  @Value.Default
   @Override
   public String target() {
     return "embedded";
@@ -100,9 +99,6 @@ public abstract non-sealed class LoopbackFacts implements TargetFacts {
 
   /** Builds {@link LoopbackFacts}. */
   public interface Builder {
-    /** Sets {@link LoopbackFacts#target()}. */
-    Builder target(String target);
-
     /** Sets {@link LoopbackFacts#folder()}. */
     Builder folder(String folder);
 

@@ -14,7 +14,7 @@ import dev.slipway.core.model.Toleration;
  */
 public record MachineTaint(String key, String value, String effect) {
   /** Returns whether the given toleration matches this taint. */
-  public boolean isToleratedBy(Toleration toleration) {
+  boolean isToleratedBy(Toleration toleration) {
     return toleration.key().equals(key)
         && toleration.value().map(value::equals).orElse(true)
         && toleration.effect().map(effect::equals).orElse(true);

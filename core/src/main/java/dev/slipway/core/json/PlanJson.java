@@ -42,7 +42,7 @@ import java.util.stream.StreamSupport;
  */
 public final class PlanJson {
   /** The version of the document format. */
-  public static final String API_VERSION = "slipway.dev/plan-v1";
+  static final String API_VERSION = "slipway.dev/plan-v1";
 
   private static final String VERSION = "apiVersion";
   private static final String PLAN = "plan";

@@ -38,7 +38,7 @@ public enum AddressSource {
   }
 
   /** Returns a description of the source for messages. */
-  public String words() {
+  String words() {
     return words;
   }
 }

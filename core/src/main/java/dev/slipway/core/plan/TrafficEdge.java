@@ -44,7 +44,7 @@ public record TrafficEdge(Party from, Party to, int port, Reason reason) {
     }
 
     /** Returns a description of the purpose for messages. */
-    public String words() {
+    String words() {
       return words;
     }
   }

@@ -10,7 +10,7 @@ public final class VerificationException extends ProvisioningException {
   private final transient VerificationReport report;
 
   /** Creates an exception for a report with failures. The message is the report. */
-  public VerificationException(VerificationReport report) {
+  VerificationException(VerificationReport report) {
     super(report.toString());
     this.report = report;
   }

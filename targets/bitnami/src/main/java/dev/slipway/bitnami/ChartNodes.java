@@ -1,9 +1,9 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.Container;
@@ -185,7 +185,7 @@ record ChartNodes(
 
   /** Returns the version for which the chart was made. The image may have another one. */
   Optional<String> versionOfChart() {
-    return version(set.getMetadata().getLabels().getOrDefault(Labels.VERSION, ""));
+    return version(set.getMetadata().getLabels().getOrDefault(InternalLabels.VERSION, ""));
   }
 
   private static Optional<String> version(String text) {

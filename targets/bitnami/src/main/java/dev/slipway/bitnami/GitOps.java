@@ -1,6 +1,6 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -51,7 +51,7 @@ record GitOps(String owner, String suspension, String removal) {
     if (name == null
         && set.getManagedFields().stream()
             .anyMatch(entry -> entry.getManager().startsWith("argocd"))) {
-      name = set.getLabels().get(Labels.INSTANCE);
+      name = set.getLabels().get(InternalLabels.INSTANCE);
     }
     if (name == null) {
       return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.NamespacesSpec;
@@ -44,8 +45,8 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
       if (!COMPONENTS.contains(label(set, Labels.COMPONENT)) || set.getSpec().getReplicas() == 0) {
         continue;
       }
-      releases.add(label(set, Labels.INSTANCE));
-      if (!label(set, Labels.INSTANCE).equals(release.name())) {
+      releases.add(label(set, InternalLabels.INSTANCE));
+      if (!label(set, InternalLabels.INSTANCE).equals(release.name())) {
         continue;
       }
       String cluster = set.getMetadata().getLabels().get(Labels.CLUSTER);
@@ -168,7 +169,7 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
         others(
             objects,
             zookeeper.filter(
-                set -> servers.isEmpty() && label(set, Labels.INSTANCE).equals(release.name()))));
+                set -> servers.isEmpty() && label(set, InternalLabels.INSTANCE).equals(release.name()))));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
@@ -41,7 +42,7 @@ record ReleaseObjects(List<HasMetadata> changeable, List<HasMetadata> others) {
     kinds.add(NetworkPolicy.class);
     for (StatefulSet set : sets) {
       Map<String, String> labels = new HashMap<>(set.getMetadata().getLabels());
-      labels.keySet().retainAll(Set.of(Labels.NAME, Labels.INSTANCE));
+      labels.keySet().retainAll(Set.of(Labels.NAME, InternalLabels.INSTANCE));
       kinds.forEach(kind ->
           PagedList.of(
                   client

@@ -44,7 +44,7 @@ import org.testcontainers.utility.DockerImageName;
  */
 public final class K3sTarget implements Target<KubernetesDeployment>, AutoCloseable {
   /** The image that {@link #create()} uses. */
-  public static final String DEFAULT_IMAGE = "rancher/k3s:v1.36.3-k3s1";
+  static final String DEFAULT_IMAGE = "rancher/k3s:v1.36.3-k3s1";
 
   /**
    * The time limit for the start, which allows for other containers that start on the same machine.

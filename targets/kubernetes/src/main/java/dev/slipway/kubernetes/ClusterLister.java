@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.internal.state.origin.StateLocation;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ final class ClusterLister {
 
     return PagedList.of(
             (namespace.isPresent() ? maps.inNamespace(namespace.get()) : maps.inAnyNamespace())
-                .withLabel(Labels.MANAGED_BY, Labels.SLIPWAY),
+                .withLabel(InternalLabels.MANAGED_BY, InternalLabels.SLIPWAY),
             page ->
                 page.stream()
                     .filter(ClusterLister::isState)
@@ -35,7 +35,7 @@ final class ClusterLister {
   }
 
   private static String name(ConfigMap map) {
-    return map.getMetadata().getLabels().getOrDefault(Labels.INSTANCE, "");
+    return map.getMetadata().getLabels().getOrDefault(InternalLabels.INSTANCE, "");
   }
 
   private static boolean isState(ConfigMap map) {

@@ -73,7 +73,7 @@ public record WaysIn(String subject, List<Way> ways) {
     }
 
     /** Returns the outcome as text. */
-    public String words() {
+    String words() {
       return words;
     }
   }

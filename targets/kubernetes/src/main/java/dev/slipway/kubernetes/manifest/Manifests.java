@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public final class Manifests {
   /** The name of the file into which {@link #writeTo} writes the header. */
-  public static final String HEADER_FILE = "README.txt";
+  private static final String HEADER_FILE = "README.txt";
 
   // Ordered by dependency: namespaces come first, and pods come after all objects that they refer
   // to.

@@ -10,7 +10,7 @@ public final class MeshException extends ProvisioningException {
   private final transient MeshReport report;
 
   /** Creates an exception for a report with errors; the message is the report. */
-  public MeshException(MeshReport report) {
+  MeshException(MeshReport report) {
     super(report.toString());
     this.report = report;
   }

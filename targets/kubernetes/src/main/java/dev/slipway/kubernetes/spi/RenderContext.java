@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.spi;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -79,7 +80,7 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
    */
   public ObjectMeta routeMetadata(ListenerPlan listener, String name) {
     return new ObjectMetaBuilder(metadata(NodeRole.BROKER, name))
-        .addToLabels(Labels.ROUTE_OF, listener.name())
+        .addToLabels(InternalLabels.ROUTE_OF, listener.name())
         .build();
   }
 
@@ -135,8 +136,8 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
    */
   public Map<String, String> aliasSelector() {
     Map<String, String> selector = new TreeMap<>();
-    selector.put(Labels.ALIAS_OF, plan.name());
-    selector.put(Labels.ALIAS_HOME, namespace(NodeRole.BROKER));
+    selector.put(InternalLabels.ALIAS_OF, plan.name());
+    selector.put(InternalLabels.ALIAS_HOME, namespace(NodeRole.BROKER));
     return selector;
   }
 
@@ -166,12 +167,12 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
   private Map<String, String> labels(String program, String component, String programVersion) {
     Map<String, String> labels = new TreeMap<>();
     labels.put(Labels.NAME, program);
-    labels.put(Labels.PART_OF, plan.name());
-    labels.put(Labels.VERSION, programVersion);
+    labels.put(InternalLabels.PART_OF, plan.name());
+    labels.put(InternalLabels.VERSION, programVersion);
     labels.putAll(plan.spec().labels());
-    labels.put(Labels.INSTANCE, plan.name());
+    labels.put(InternalLabels.INSTANCE, plan.name());
     labels.put(Labels.COMPONENT, component);
-    labels.put(Labels.MANAGED_BY, Labels.SLIPWAY);
+    labels.put(InternalLabels.MANAGED_BY, InternalLabels.SLIPWAY);
     labels.put(Labels.CLUSTER, plan.name());
     return labels;
   }

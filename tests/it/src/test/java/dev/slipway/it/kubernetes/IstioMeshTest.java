@@ -1,5 +1,6 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.internal.layout.NodeStorage.ephemeralByDefault;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.serviceAccount;
@@ -14,7 +15,6 @@ import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.kubernetes.KubernetesDeployment;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.testing.Repeat;
@@ -329,7 +329,7 @@ class IstioMeshTest {
             real.client()
                 .pods()
                 .inNamespace(NAME)
-                .withLabel(Labels.STRANGER_TO, NAME)
+                .withLabel(InternalLabels.STRANGER_TO, NAME)
                 .list()
                 .getItems())
         .allMatch(pod -> pod.getMetadata().getDeletionTimestamp() != null);

@@ -1,5 +1,6 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.internal.layout.NodeStorage.ephemeralByDefault;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
@@ -110,8 +111,8 @@ class LayoutClusterTest {
                 .withName("former")
                 .addToLabels(Labels.CLUSTER, namespace)
                 .addToLabels(Labels.COMPONENT, "controller")
-                .addToAnnotations(Labels.CLUSTER_ID, id)
-                .addToAnnotations(Labels.QUORUM, Labels.DYNAMIC)
+                .addToAnnotations(InternalLabels.CLUSTER_ID, id)
+                .addToAnnotations(InternalLabels.QUORUM, InternalLabels.DYNAMIC)
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")

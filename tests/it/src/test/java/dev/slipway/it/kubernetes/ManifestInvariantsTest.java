@@ -1,5 +1,6 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.ServedKind;
@@ -121,7 +122,7 @@ class ManifestInvariantsTest {
   }
 
   private static boolean isExternalName(HasMetadata object) {
-    return object.getMetadata().getLabels().containsKey(Labels.ALIAS_OF);
+    return object.getMetadata().getLabels().containsKey(InternalLabels.ALIAS_OF);
   }
 
   private static boolean selectsOnePod(Service service) {
@@ -223,7 +224,7 @@ class ManifestInvariantsTest {
                     manifestCase
                         .plan()
                         .clusterId()
-                        .map(id -> Map.of(Labels.CLUSTER_ID, id, Labels.QUORUM, Labels.DYNAMIC))
+                        .map(id -> Map.of(InternalLabels.CLUSTER_ID, id, InternalLabels.QUORUM, InternalLabels.DYNAMIC))
                         .orElse(Map.of()));
           }
         });
@@ -238,13 +239,13 @@ class ManifestInvariantsTest {
           assertThat(object.getMetadata().getLabels())
               .containsKeys(
                   Labels.NAME,
-                  Labels.INSTANCE,
+                  InternalLabels.INSTANCE,
                   Labels.COMPONENT,
-                  Labels.PART_OF,
-                  Labels.MANAGED_BY,
-                  Labels.VERSION)
+                  InternalLabels.PART_OF,
+                  InternalLabels.MANAGED_BY,
+                  InternalLabels.VERSION)
               .containsEntry(
-                  isExternalName(object) ? Labels.ALIAS_OF : Labels.CLUSTER,
+                  isExternalName(object) ? InternalLabels.ALIAS_OF : Labels.CLUSTER,
                   manifestCase.spec().name())
               .containsAllEntriesOf(manifestCase.spec().labels());
           assertThat(object.getMetadata().getLabels().values())

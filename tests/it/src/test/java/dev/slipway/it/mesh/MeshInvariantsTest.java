@@ -1,5 +1,6 @@
 package dev.slipway.it.mesh;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.externalNames;
 import static dev.slipway.mesh.istio.Istio.istio;
@@ -164,17 +165,17 @@ class MeshInvariantsTest {
         .allSatisfy(object ->
             assertThat(object.getMetadata().getLabels())
                 .containsEntry(
-                    object.getMetadata().getLabels().containsKey(Labels.ALIAS_OF)
-                        ? Labels.ALIAS_OF
+                    object.getMetadata().getLabels().containsKey(InternalLabels.ALIAS_OF)
+                        ? InternalLabels.ALIAS_OF
                         : Labels.CLUSTER,
                     meshCase.spec().name())
                 .containsKeys(
                     Labels.NAME,
-                    Labels.INSTANCE,
+                    InternalLabels.INSTANCE,
                     Labels.COMPONENT,
-                    Labels.PART_OF,
-                    Labels.MANAGED_BY,
-                    Labels.VERSION));
+                    InternalLabels.PART_OF,
+                    InternalLabels.MANAGED_BY,
+                    InternalLabels.VERSION));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.slipway.it.plan;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
@@ -134,7 +135,7 @@ class LayoutPlansTest {
             "selectorLabels[",
             layout ->
                 layout
-                    .selectorLabel(Labels.INSTANCE, "shop")
+                    .selectorLabel(InternalLabels.INSTANCE, "shop")
                     .selectorLabel(Labels.COMPONENT, "zookeeper")));
   }
 

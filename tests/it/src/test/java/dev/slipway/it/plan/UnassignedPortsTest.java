@@ -1,5 +1,6 @@
 package dev.slipway.it.plan;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.exposure.Exposures.sharedNodePort;
@@ -9,7 +10,6 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -73,7 +73,7 @@ class UnassignedPortsTest {
         .objects(StatefulSet.class)
         .filter(set -> set.getMetadata().getName().endsWith("-broker"))
         .map(set -> set.getSpec().getTemplate().getMetadata().getAnnotations())
-        .map(annotations -> Objects.requireNonNull(annotations.get(Labels.NODE_HASHES)))
+        .map(annotations -> Objects.requireNonNull(annotations.get(InternalLabels.NODE_HASHES)))
         .findFirst()
         .orElseThrow();
   }

@@ -1,5 +1,6 @@
 package dev.slipway.it.released;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,7 +96,7 @@ class CopiedStateApiServerTest {
     ConfigMap state = state(apply(original), "named");
     state.getMetadata().setName(OwnerObject.name("named-copy"));
     state.getMetadata().getLabels().put(Labels.CLUSTER, "named-copy");
-    state.getMetadata().getLabels().put(Labels.INSTANCE, "named-copy");
+    state.getMetadata().getLabels().put(InternalLabels.INSTANCE, "named-copy");
     create(state, "named");
 
     assertAllCallsFail(renamed("named-copy", original), "named/named-slipway");

@@ -1,5 +1,6 @@
 package dev.slipway.it.released;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.json.PlanJson;
@@ -17,7 +18,6 @@ import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.internal.state.StateField;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
@@ -124,7 +124,7 @@ class ReleasedDeploymentsTest {
 
   private static List<String> hashes(Stream<StatefulSet> sets) {
     return sets.map(set -> set.getSpec().getTemplate().getMetadata().getAnnotations())
-        .map(annotations -> Objects.requireNonNull(annotations.get(Labels.NODE_HASHES)))
+        .map(annotations -> Objects.requireNonNull(annotations.get(InternalLabels.NODE_HASHES)))
         .sorted()
         .toList();
   }

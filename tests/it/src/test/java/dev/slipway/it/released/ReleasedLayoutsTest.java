@@ -1,5 +1,6 @@
 package dev.slipway.it.released;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +14,6 @@ import dev.slipway.kubernetes.internal.image.ZooKeeperEntrypoint;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.internal.state.StateField;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
@@ -93,7 +93,7 @@ class ReleasedLayoutsTest {
       StatefulSet stored =
           objects.find(StatefulSet.class, set.getMetadata().getName()).orElseThrow();
       assertThat(set.getSpec().getTemplate().getMetadata().getAnnotations())
-          .containsKeys(Labels.CONFIG_HASH, Labels.NODE_HASHES);
+          .containsKeys(InternalLabels.CONFIG_HASH, InternalLabels.NODE_HASHES);
       set.getSpec().setTemplate(StartDefaults.without(set.getSpec().getTemplate()));
       // The connection timeouts are in no hash.
       set.getSpec()

@@ -1,5 +1,6 @@
 package dev.slipway.it.released;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -7,7 +8,6 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -112,7 +112,7 @@ class ReleasedStagesApiServerTest {
 
   private static Set<String> hashes(Stream<StatefulSet> sets) {
     return sets.map(set ->
-            set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.NODE_HASHES))
+            set.getSpec().getTemplate().getMetadata().getAnnotations().get(InternalLabels.NODE_HASHES))
         .collect(Collectors.toSet());
   }
 

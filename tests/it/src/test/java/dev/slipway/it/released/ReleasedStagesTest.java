@@ -1,11 +1,11 @@
 package dev.slipway.it.released;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
@@ -71,6 +71,6 @@ class ReleasedStagesTest {
                         .getTemplate()
                         .getMetadata()
                         .getAnnotations()
-                        .get(Labels.NODE_HASHES))));
+                        .get(InternalLabels.NODE_HASHES))));
   }
 }

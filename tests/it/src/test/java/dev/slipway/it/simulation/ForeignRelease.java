@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.core.model.ClusterSpec;
@@ -15,7 +16,6 @@ import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.internal.takeover.ForeignCluster;
 import dev.slipway.kubernetes.internal.takeover.Takeover;
 import dev.slipway.kubernetes.internal.takeover.TakeoverState;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -73,7 +73,7 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
     for (HasMetadata object : new Caller(simulation).target.manifests(spec).objects()) {
       if (object instanceof StatefulSet set) {
         ObjectMeta claims = set.getSpec().getVolumeClaimTemplates().get(0).getMetadata();
-        id = id.or(() -> Optional.ofNullable(claims.getAnnotations().get(Labels.CLUSTER_ID)));
+        id = id.or(() -> Optional.ofNullable(claims.getAnnotations().get(InternalLabels.CLUSTER_ID)));
         removeOwnKeys(claims);
         removeOwnKeys(set.getSpec().getTemplate().getMetadata());
         set.getSpec().getTemplate().getSpec().getVolumes().stream()

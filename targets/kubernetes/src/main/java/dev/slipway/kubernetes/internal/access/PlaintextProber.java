@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
@@ -12,7 +13,6 @@ import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.internal.render.StrangerPod;
 import dev.slipway.kubernetes.internal.render.StrangerPod.Target;
 import dev.slipway.kubernetes.spi.RenderContext;
@@ -238,7 +238,7 @@ public final class PlaintextProber {
     return client
         .pods()
         .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
-        .withLabel(Labels.STRANGER_TO, plan.name())
+        .withLabel(InternalLabels.STRANGER_TO, plan.name())
         .list()
         .getItems();
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.apply;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,7 +28,6 @@ import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.planning.InitialMetadata;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.state.origin.StateVersion;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -64,11 +64,11 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
   private static final Set<String> DERIVED_ANNOTATIONS =
       Set.of(
           Ownership.APPLIED,
-          Labels.CONFIG_HASH,
-          Labels.NODE_HASHES,
-          Labels.DYNAMIC_SETTINGS,
+          InternalLabels.CONFIG_HASH,
+          InternalLabels.NODE_HASHES,
+          InternalLabels.DYNAMIC_SETTINGS,
           LiveSettings.ANNOTATION,
-          Labels.COPIES,
+          InternalLabels.COPIES,
           PodPlacement.BOTH,
           ClusterMetadata.KEYS,
           PatchRecord.ANNOTATION,

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.apply;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.internal.state.Unfinished;
 import dev.slipway.kubernetes.internal.write.Acceptance;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -73,7 +73,7 @@ public final class UnboundClaims {
   /** Checks for the first deployment, whose claims a quota or a policy may have refused. */
   private static boolean hasNeverRun(StatefulSet set, ExistingObjects observed) {
     return StateValues.of(
-            Optional.ofNullable(set.getMetadata().getLabels().get(Labels.INSTANCE))
+            Optional.ofNullable(set.getMetadata().getLabels().get(InternalLabels.INSTANCE))
                 .flatMap(observed::state))
         .read(StateField.UNFINISHED)
         .filter(Unfinished::isFirst)

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -43,7 +44,7 @@ public final class MonitoringAwaiter {
     for (RenderedWorkload workload : RenderedWorkload.all(manifests.objects())) {
       templates.put(
           workload.object().getMetadata().getName(),
-          workload.annotations().getOrDefault(Labels.CONFIG_HASH, ""));
+          workload.annotations().getOrDefault(InternalLabels.CONFIG_HASH, ""));
     }
   }
 
@@ -89,7 +90,7 @@ public final class MonitoringAwaiter {
                 templates.get(monitoringWorkload.name()),
                 Objects.requireNonNullElse(
                         pod.getMetadata().getAnnotations(), Map.<String, String>of())
-                    .get(Labels.CONFIG_HASH)));
+                    .get(InternalLabels.CONFIG_HASH)));
   }
 
   private Optional<PodHealth> permanentFailure() {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.Statement;
@@ -13,7 +14,6 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.state.RestartRequest;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -271,16 +271,16 @@ public final class OutdatedPods {
 
   private static boolean defaultReplicasChanged(
       @Nullable Map<String, String> had, Map<String, String> wanted) {
-    return had != null && !Objects.equals(had.get(Labels.COPIES), wanted.get(Labels.COPIES));
+    return had != null && !Objects.equals(had.get(InternalLabels.COPIES), wanted.get(InternalLabels.COPIES));
   }
 
   private static Set<String> dynamicSettings(@Nullable Map<String, String> annotations) {
-    String names = annotations == null ? null : annotations.get(Labels.DYNAMIC_SETTINGS);
+    String names = annotations == null ? null : annotations.get(InternalLabels.DYNAMIC_SETTINGS);
     return names == null ? Set.of() : Set.of(names.split(" ", -1));
   }
 
   private static String entry(String node, @Nullable Map<String, String> annotations) {
-    String all = annotations == null ? "" : annotations.getOrDefault(Labels.NODE_HASHES, "");
+    String all = annotations == null ? "" : annotations.getOrDefault(InternalLabels.NODE_HASHES, "");
     for (String entry : all.split(" ", -1)) {
       if (entry.startsWith(node + "=")) {
         return entry;

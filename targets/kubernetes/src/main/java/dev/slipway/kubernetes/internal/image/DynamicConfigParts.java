@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -153,7 +153,7 @@ public final class DynamicConfigParts {
   /**
    * Checks whether the line is a default replication factor, or minimum of in-sync replicas, in the
    * file of a controller without volumes. These numbers follow the number of brokers, and have
-   * {@linkplain Labels#COPIES their own annotation}.
+   * {@linkplain InternalLabels#COPIES their own annotation}.
    */
   private boolean isReplicaDefault(String file, String line) {
     return COPIES.matcher(line).matches()
@@ -178,14 +178,14 @@ public final class DynamicConfigParts {
         .ifPresent(file -> {
           List<String> lines = file.getValue().lines().sorted().toList();
           annotations.put(
-              Labels.DYNAMIC_SETTINGS,
+              InternalLabels.DYNAMIC_SETTINGS,
               lines.stream()
                   .filter(this::isDynamic)
                   .map(line -> line.substring(0, line.indexOf('=')))
                   .collect(Collectors.joining(" ")));
           annotations.put(LiveSettings.ANNOTATION, digest.apply(byRestart(lines).toString()));
           annotations.put(
-              Labels.COPIES,
+              InternalLabels.COPIES,
               lines.stream()
                   .filter(line -> isReplicaDefault(file.getKey(), line))
                   .collect(Collectors.joining(" ")));

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.observe;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
@@ -9,7 +10,6 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -128,7 +128,7 @@ public final class ClusterIds {
     return (int)
         claims.stream()
             .filter(claim -> NodeLayout.of(spec, keepers).isIn(claim.getMetadata().getLabels()))
-            .filter(claim -> annotation(claim, Labels.QUORUM).isPresent())
+            .filter(claim -> annotation(claim, InternalLabels.QUORUM).isPresent())
             .count();
   }
 
@@ -137,7 +137,7 @@ public final class ClusterIds {
    * the id.
    */
   public static Optional<String> of(HasMetadata claim) {
-    return annotation(claim, Labels.CLUSTER_ID);
+    return annotation(claim, InternalLabels.CLUSTER_ID);
   }
 
   private static Optional<String> annotation(HasMetadata claim, String key) {

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.observe;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.Visible;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -93,6 +93,6 @@ public final class ContributedObjects {
   /** Users write Ingresses and NetworkPolicies too, and may give them the label of the cluster. */
   private static boolean isRendered(HasMetadata object) {
     return !object.getApiVersion().startsWith("networking.k8s.io/")
-        || Labels.SLIPWAY.equals(object.getMetadata().getLabels().get(Labels.MANAGED_BY));
+        || InternalLabels.SLIPWAY.equals(object.getMetadata().getLabels().get(InternalLabels.MANAGED_BY));
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.patch;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.text.PrintableText;
@@ -24,7 +25,7 @@ record ProtectedFields(String named, JsonNode rendered, Set<String> variables) {
   private static final String REMOVE = "remove the operation";
   private static final String OWN_PREFIX = "slipway.dev/";
   private static final Set<String> OWN_LABELS =
-      Set.of(Labels.INSTANCE, Labels.COMPONENT, Labels.MANAGED_BY);
+      Set.of(InternalLabels.INSTANCE, Labels.COMPONENT, InternalLabels.MANAGED_BY);
   private static final String CONTAINER = "/spec/template/spec/containers/0";
 
   private static final Rule IDENTITY =

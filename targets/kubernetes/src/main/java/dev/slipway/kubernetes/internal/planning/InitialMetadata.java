@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.planning;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,7 +19,6 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.StateCodec;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -93,7 +93,7 @@ public final class InitialMetadata {
                   .getTemplate()
                   .getMetadata()
                   .getAnnotations());
-      hashes.keySet().retainAll(Set.of(Labels.CONFIG_HASH, Labels.NODE_HASHES));
+      hashes.keySet().retainAll(Set.of(InternalLabels.CONFIG_HASH, InternalLabels.NODE_HASHES));
       replacements.add(
           rendered
               .set(nodes.role())

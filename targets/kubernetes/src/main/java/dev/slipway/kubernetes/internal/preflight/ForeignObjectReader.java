@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -61,9 +62,9 @@ public record ForeignObjectReader(KubernetesClient client) {
                 .resources(kind)
                 .inNamespace(namespace)
                 .withLabelIn(Labels.NAME, "kafka", "zookeeper")
-                .withLabel(Labels.INSTANCE)
+                .withLabel(InternalLabels.INSTANCE)
                 .withoutLabel(Labels.CLUSTER)
-                .withoutLabel(Labels.ALIAS_OF)));
+                .withoutLabel(InternalLabels.ALIAS_OF)));
   }
 
   /** Refuses a new cluster on volumes that may have the data of an earlier one. */

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.change.Reason;
@@ -13,7 +14,6 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
@@ -109,7 +109,7 @@ public record ForeignWorkloads(Difference difference) {
                   "%s of release %s: %s"
                       .formatted(
                           Ownership.named(object),
-                          object.getMetadata().getLabels().get(Labels.INSTANCE),
+                          object.getMetadata().getLabels().get(InternalLabels.INSTANCE),
                           reason)));
     }
     Findings.requireNone(
@@ -134,7 +134,7 @@ public record ForeignWorkloads(Difference difference) {
               object.getMetadata().getName().matches(PodNames.DATA_CLAIM + name + "-\\d+"));
     }
     // Users may label their own objects like the pods of this cluster.
-    if (!"Helm".equals(object.getMetadata().getLabels().get(Labels.MANAGED_BY))) {
+    if (!"Helm".equals(object.getMetadata().getLabels().get(InternalLabels.MANAGED_BY))) {
       return Optional.empty();
     }
     if (object instanceof Service service) {

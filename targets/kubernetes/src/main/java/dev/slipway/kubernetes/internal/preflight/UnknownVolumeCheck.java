@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.QuorumPlan;
@@ -8,7 +9,6 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -83,7 +83,7 @@ final class UnknownVolumeCheck {
             + "': volumes of its nodes may have the data of an earlier cluster, which needs its former id",
         findings,
         "if the volumes have data, run these commands with the value of cluster.id in their file meta.properties as CLUSTER_ID, and deploy the former specification. Leave out "
-            + Labels.QUORUM
+            + InternalLabels.QUORUM
             + " if the cluster began with Kafka 3.8."
             + " Only if a volume has never been used, annotate its claim with "
             + EMPTY
@@ -130,7 +130,7 @@ final class UnknownVolumeCheck {
   private static String commands(String namespace, String claim, ObjectMeta template) {
     Map<String, String> annotations = new TreeMap<>(template.getAnnotations());
     annotations.keySet().removeIf(key -> !key.startsWith("slipway.dev/"));
-    annotations.put(Labels.CLUSTER_ID, "CLUSTER_ID");
+    annotations.put(InternalLabels.CLUSTER_ID, "CLUSTER_ID");
     String object = " --overwrite -n " + namespace + " pvc " + claim;
     return "kubectl annotate"
         + object

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
 import dev.slipway.kubernetes.internal.image.MountedFiles;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -67,7 +67,7 @@ final class ConfigHashes {
         .editTemplate()
         .editMetadata()
         .addToAnnotations(
-            Labels.CONFIG_HASH,
+            InternalLabels.CONFIG_HASH,
             digest(
                 serialization.asYaml(DynamicConfigParts.withoutDefaults(template))
                     + mounted.of(deployment, template)))
@@ -90,8 +90,8 @@ final class ConfigHashes {
         .editSpec()
         .editTemplate()
         .editMetadata()
-        .addToAnnotations(Labels.CONFIG_HASH, digest(template + files))
-        .addToAnnotations(Labels.NODE_HASHES, hashes.toString())
+        .addToAnnotations(InternalLabels.CONFIG_HASH, digest(template + files))
+        .addToAnnotations(InternalLabels.NODE_HASHES, hashes.toString())
         .addToAnnotations(live.annotations(given, ConfigHashes::digest))
         .endMetadata()
         .endTemplate()

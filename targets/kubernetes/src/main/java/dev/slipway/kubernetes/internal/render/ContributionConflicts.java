@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -116,7 +117,7 @@ final class ContributionConflicts {
     String place = "object " + RenderedObjects.named(object) + ", added by " + part.by() + ": ";
     ObjectMeta metadata = object.getMetadata();
     Map<String, String> labels = metadata.getLabels() == null ? Map.of() : metadata.getLabels();
-    boolean alias = labels.containsKey(Labels.ALIAS_OF);
+    boolean alias = labels.containsKey(InternalLabels.ALIAS_OF);
     Set<ServedKind> kinds = alias ? Set.of(kind(Service.class)) : kinds(part);
     ServedKind kind = new ServedKind(object.getApiVersion(), object.getKind());
     if (!kinds.contains(kind)) {

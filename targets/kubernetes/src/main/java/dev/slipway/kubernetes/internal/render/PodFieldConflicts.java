@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.PortPlan;
@@ -70,11 +71,11 @@ final class PodFieldConflicts {
                 .map(label -> claim("label", label.getKey(), label.getValue())),
             Stream.of(
                     Labels.MESH,
-                    Labels.CONFIG_HASH,
-                    Labels.NODE_HASHES,
-                    Labels.DYNAMIC_SETTINGS,
+                    InternalLabels.CONFIG_HASH,
+                    InternalLabels.NODE_HASHES,
+                    InternalLabels.DYNAMIC_SETTINGS,
                     LiveSettings.ANNOTATION,
-                    Labels.COPIES)
+                    InternalLabels.COPIES)
                 .map(key -> claim("annotation", key, COMPUTED)),
             workload.plan().ports().stream().flatMap(PodFieldConflicts::port),
             container.ownFields().entrySet().stream()

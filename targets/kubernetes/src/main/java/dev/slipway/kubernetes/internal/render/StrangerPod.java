@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
@@ -7,7 +8,6 @@ import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.RenderContext;
@@ -78,8 +78,8 @@ public final class StrangerPod {
 
   private static ObjectMeta metadata(RenderContext context, Decoration outside) {
     Map<String, String> labels = new TreeMap<>(context.plan().spec().labels());
-    labels.put(Labels.MANAGED_BY, Labels.SLIPWAY);
-    labels.put(Labels.STRANGER_TO, context.plan().name());
+    labels.put(InternalLabels.MANAGED_BY, InternalLabels.SLIPWAY);
+    labels.put(InternalLabels.STRANGER_TO, context.plan().name());
     labels.putAll(outside.labels());
     Map<String, String> annotations = context.annotations();
     annotations.putAll(outside.annotations());

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
@@ -96,9 +97,9 @@ final class Volumes {
     DataLayout.of(workload.cluster().spec(), workload.role())
         .ifPresent(layout -> annotations.put(DataLayout.ANNOTATION, layout));
     if (quorum instanceof QuorumPlan.Kraft kraft) {
-      kraft.clusterId().ifPresent(id -> annotations.put(Labels.CLUSTER_ID, id));
+      kraft.clusterId().ifPresent(id -> annotations.put(InternalLabels.CLUSTER_ID, id));
       if (kraft.canChange()) {
-        annotations.put(Labels.QUORUM, Labels.DYNAMIC);
+        annotations.put(InternalLabels.QUORUM, InternalLabels.DYNAMIC);
       }
     }
     return annotations;

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
@@ -12,7 +13,6 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -68,7 +68,7 @@ public record RollbackRestart(
     return workload.nodes().stream()
         .filter(node ->
             Optional.ofNullable(pod(workload, node.name()).get())
-                .filter(pod -> pod.getMetadata().getAnnotations().containsKey(Labels.NODE_HASHES))
+                .filter(pod -> pod.getMetadata().getAnnotations().containsKey(InternalLabels.NODE_HASHES))
                 .isPresent())
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -24,7 +25,7 @@ public final class Ownership {
   public static final String APPLIED = "slipway.dev/applied";
 
   private static final Set<String> OWNER_LABELS =
-      Set.of(Labels.CLUSTER, Labels.ALIAS_OF, Labels.ALIAS_HOME);
+      Set.of(Labels.CLUSTER, InternalLabels.ALIAS_OF, InternalLabels.ALIAS_HOME);
 
   private Ownership() {}
 
@@ -38,7 +39,7 @@ public final class Ownership {
    * @param home the namespace of its brokers
    */
   public static Map<String, String> aliases(String cluster, String home) {
-    return Map.of(Labels.ALIAS_OF, cluster, Labels.ALIAS_HOME, home);
+    return Map.of(InternalLabels.ALIAS_OF, cluster, InternalLabels.ALIAS_HOME, home);
   }
 
   public static boolean isOf(String cluster, HasMetadata object) {
@@ -75,13 +76,13 @@ public final class Ownership {
 
   /** Checks whether the object gives brokers a name in a namespace of clients. */
   public static boolean isAlias(HasMetadata object) {
-    return owner(object).containsKey(Labels.ALIAS_OF);
+    return owner(object).containsKey(InternalLabels.ALIAS_OF);
   }
 
   /** Returns the listener to which an object routes connections; empty if it is no route. */
   public static Optional<String> routedListener(HasMetadata object) {
     return Optional.ofNullable(object.getMetadata().getLabels())
-        .map(labels -> labels.get(Labels.ROUTE_OF));
+        .map(labels -> labels.get(InternalLabels.ROUTE_OF));
   }
 
   /**

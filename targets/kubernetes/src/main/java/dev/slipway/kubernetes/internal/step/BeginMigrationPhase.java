@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.progress.MigrationProgress;
 import dev.slipway.core.internal.write.KafkaWrite;
@@ -23,7 +24,6 @@ import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.Effect;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.LinkedHashSet;
@@ -140,7 +140,7 @@ final class BeginMigrationPhase implements DeploymentStep {
    */
   private static void annotateClaims(Rollout rollout, String clusterId) {
     Map<String, ?> patch =
-        Map.of("metadata", Map.of("annotations", Map.of(Labels.CLUSTER_ID, clusterId)));
+        Map.of("metadata", Map.of("annotations", Map.of(InternalLabels.CLUSTER_ID, clusterId)));
     rollout
         .difference()
         .observed()

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -163,7 +163,7 @@ record TrialObjects(
         .withNamespace(node.getNamespace())
         .withGenerateName(null)
         .withName(node.getName() + "-trial-" + end)
-        .removeFromLabels(Labels.STRANGER_TO)
+        .removeFromLabels(InternalLabels.STRANGER_TO)
         .addToLabels(LABEL, cluster)
         .withOwnerReferences(
             owner.stream()

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.takeover;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.ClusterSpec;
@@ -34,7 +35,6 @@ import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.EndedPods;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.write.Request;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
@@ -284,7 +284,7 @@ public final class Takeover {
   }
 
   private static boolean isForeign(Pod pod) {
-    return !pod.getMetadata().getAnnotations().containsKey(Labels.NODE_HASHES);
+    return !pod.getMetadata().getAnnotations().containsKey(InternalLabels.NODE_HASHES);
   }
 
   private Optional<TakeoverState> current() {

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Service;
@@ -66,7 +66,7 @@ public record WriteScope(String cluster, String namespace, Set<String> own, Set<
     Map<String, String> labels = object.getMetadata().getLabels();
     return object instanceof Service
         && labels != null
-        && cluster.equals(labels.get(Labels.ALIAS_OF))
-        && namespace.equals(labels.get(Labels.ALIAS_HOME));
+        && cluster.equals(labels.get(InternalLabels.ALIAS_OF))
+        && namespace.equals(labels.get(InternalLabels.ALIAS_HOME));
   }
 }

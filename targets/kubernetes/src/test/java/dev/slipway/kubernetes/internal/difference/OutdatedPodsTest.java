@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.find;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.kraft;
@@ -24,7 +25,6 @@ import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
@@ -295,7 +295,7 @@ class OutdatedPodsTest {
         .getMetadata()
         .getAnnotations()
         .computeIfPresent(
-            Labels.NODE_HASHES, (key, hashes) -> hashes.replace("broker-2=", "broker-2=x"));
+            InternalLabels.NODE_HASHES, (key, hashes) -> hashes.replace("broker-2=", "broker-2=x"));
 
     assertThat(restarts(spec, existing))
         .containsExactly(

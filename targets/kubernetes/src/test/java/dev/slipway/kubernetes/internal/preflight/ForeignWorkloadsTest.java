@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.claim;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
@@ -45,7 +46,7 @@ class ForeignWorkloadsTest {
     return new ObjectMetaBuilder()
         .withNamespace("orders")
         .withName(name)
-        .withLabels(Map.of(Labels.INSTANCE, "old", Labels.MANAGED_BY, manager))
+        .withLabels(Map.of(InternalLabels.INSTANCE, "old", InternalLabels.MANAGED_BY, manager))
         .build();
   }
 

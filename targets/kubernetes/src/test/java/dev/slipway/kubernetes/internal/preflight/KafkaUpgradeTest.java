@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
@@ -7,7 +8,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
@@ -58,7 +58,7 @@ class KafkaUpgradeTest {
     Pod pod =
         new PodBuilder()
             .withNewMetadata()
-            .addToLabels(Labels.VERSION, label)
+            .addToLabels(InternalLabels.VERSION, label)
             .endMetadata()
             .withNewSpec()
             .addNewContainer()

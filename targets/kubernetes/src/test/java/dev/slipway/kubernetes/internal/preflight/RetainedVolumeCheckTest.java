@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.claim;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.deleted;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
@@ -149,7 +150,7 @@ class RetainedVolumeCheckTest {
               .withNamespace("orders")
               .withName("data-orders-" + component + "-" + ordinal)
               .addToLabels(Labels.COMPONENT, component)
-              .withAnnotations(id.isEmpty() ? null : Map.of(Labels.CLUSTER_ID, id))
+              .withAnnotations(id.isEmpty() ? null : Map.of(InternalLabels.CLUSTER_ID, id))
               .endMetadata()
               .build());
     }

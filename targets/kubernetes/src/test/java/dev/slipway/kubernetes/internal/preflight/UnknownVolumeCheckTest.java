@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.render;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.withoutVolumes;
@@ -63,7 +64,7 @@ class UnknownVolumeCheckTest {
         .satisfies(hasCode(FailureCode.DATA_AT_RISK))
         .hasMessageContainingAll(
             "pvc " + CLAIM,
-            Labels.CLUSTER_ID + "=CLUSTER_ID",
+            InternalLabels.CLUSTER_ID + "=CLUSTER_ID",
             Labels.CLUSTER + "=orders",
             "nothing was changed");
     assertThatCode(

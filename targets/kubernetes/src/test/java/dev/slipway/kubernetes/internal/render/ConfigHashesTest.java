@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.internal.layout.NodeStorage.ephemeralByDefault;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -38,10 +38,10 @@ class ConfigHashesTest {
     Manifests after = Rendering.of(withSetting("num.io.threads", "16"));
 
     assertThat(hashes(after, "c-broker")).isEqualTo(hashes(before, "c-broker"));
-    assertThat(annotation(before, "c-broker", Labels.DYNAMIC_SETTINGS).split(" "))
+    assertThat(annotation(before, "c-broker", InternalLabels.DYNAMIC_SETTINGS).split(" "))
         .contains("min.insync.replicas")
         .doesNotContain("num.io.threads", "broker.id", "advertised.listeners");
-    assertThat(annotation(after, "c-broker", Labels.DYNAMIC_SETTINGS).split(" "))
+    assertThat(annotation(after, "c-broker", InternalLabels.DYNAMIC_SETTINGS).split(" "))
         .contains("num.io.threads");
   }
 
@@ -254,12 +254,12 @@ class ConfigHashesTest {
   }
 
   private static String hash(Manifests manifests) {
-    return annotation(manifests, "c-broker", Labels.CONFIG_HASH);
+    return annotation(manifests, "c-broker", InternalLabels.CONFIG_HASH);
   }
 
   private static Map<String, String> hashes(Manifests manifests, String set) {
     Map<String, String> hashes = new TreeMap<>();
-    for (String entry : annotation(manifests, set, Labels.NODE_HASHES).split(" ", -1)) {
+    for (String entry : annotation(manifests, set, InternalLabels.NODE_HASHES).split(" ", -1)) {
       int equals = entry.indexOf('=');
       hashes.put(entry.substring(0, equals), entry.substring(equals + 1));
     }

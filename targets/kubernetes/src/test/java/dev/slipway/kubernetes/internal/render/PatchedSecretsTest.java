@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -36,7 +36,7 @@ class PatchedSecretsTest {
         .getTemplate()
         .getMetadata()
         .getAnnotations()
-        .get(Labels.CONFIG_HASH);
+        .get(InternalLabels.CONFIG_HASH);
   }
 
   @Test

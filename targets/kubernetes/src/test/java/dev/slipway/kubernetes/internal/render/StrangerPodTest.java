@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +44,7 @@ class StrangerPodTest {
     Pod pod = pod(List.of(new Target("10.0.0.1", NodeRole.ZOOKEEPER, CLIENT)));
 
     assertThat(pod.getMetadata().getLabels())
-        .containsEntry(Labels.STRANGER_TO, "c")
+        .containsEntry(InternalLabels.STRANGER_TO, "c")
         .doesNotContainKeys(Labels.CLUSTER, Labels.COMPONENT);
     assertThat(pod.getMetadata().getOwnerReferences()).isEmpty();
     assertThat(pod.getSpec().getSecurityContext().getRunAsNonRoot()).isTrue();

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.claim;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.find;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.kraft;
@@ -45,7 +46,7 @@ class OwnershipTest {
     assertThat(List.of(labelled(Ownership.selector("orders")), alias))
         .map(other -> Ownership.sameOwner(pod, other))
         .containsExactly(true, false);
-    assertThat(Ownership.routedListener(labelled(Map.of(Labels.ROUTE_OF, "public"))))
+    assertThat(Ownership.routedListener(labelled(Map.of(InternalLabels.ROUTE_OF, "public"))))
         .contains("public");
   }
 

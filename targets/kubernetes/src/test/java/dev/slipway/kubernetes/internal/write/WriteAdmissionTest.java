@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -18,7 +19,6 @@ import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -173,7 +173,7 @@ class WriteAdmissionTest {
         .withMetadata(
             in("clients")
                 .edit()
-                .withLabels(Map.of(Labels.ALIAS_OF, cluster, Labels.ALIAS_HOME, home))
+                .withLabels(Map.of(InternalLabels.ALIAS_OF, cluster, InternalLabels.ALIAS_HOME, home))
                 .build())
         .build();
   }

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.finding.Findings;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.rendering.NodeRenderer;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -259,7 +259,7 @@ final class ChangeChecks {
     for (WorkloadPlan workload : difference.plan().workloads()) {
       observed.firstClaim(workload).ifPresent(claim -> checkKeptVolume(workload, claim));
     }
-    List<String> ids = observed.ofClaims(Labels.CLUSTER_ID);
+    List<String> ids = observed.ofClaims(InternalLabels.CLUSTER_ID);
     if (StrimziPlanner.usesKraft(difference.plan().spec())
         && (ids.size() > 1 || observed.clusterId().isEmpty())) {
       refuseBecause(
@@ -272,7 +272,7 @@ final class ChangeChecks {
               + (ids.isEmpty() ? "no cluster id" : "the cluster ids " + String.join(", ", ids))
               + ", but the nodes need exactly one id to start.",
           "set the claims' annotation "
-              + Labels.CLUSTER_ID
+              + InternalLabels.CLUSTER_ID
               + " to the cluster.id in their file meta.properties; or, if you can afford to lose all their records, delete the claims");
     }
   }

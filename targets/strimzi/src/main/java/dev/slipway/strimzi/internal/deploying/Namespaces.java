@@ -1,10 +1,10 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.resource.Kind;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -27,7 +27,7 @@ public record Namespaces(KubernetesWriter writer, ClusterSpec spec) {
         .withNewMetadata()
         .withName(spec.namespaces().kafka())
         .withLabels(spec.labels())
-        .addToLabels(Labels.MANAGED_BY, Labels.SLIPWAY)
+        .addToLabels(InternalLabels.MANAGED_BY, InternalLabels.SLIPWAY)
         .withAnnotations(spec.annotations())
         .addToAnnotations(CREATED_FOR, spec.name())
         .endMetadata()

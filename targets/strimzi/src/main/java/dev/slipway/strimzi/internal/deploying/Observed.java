@@ -1,9 +1,9 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
@@ -75,7 +75,7 @@ record Observed(Names names, List<Resource> resources, List<PersistentVolumeClai
     return Stream.concat(kafka().stream(), of(Kind.POOL).stream())
         .flatMap(resource -> resource.text("/status/clusterId").stream())
         .findFirst()
-        .or(() -> ofClaims(Labels.CLUSTER_ID).stream().findFirst());
+        .or(() -> ofClaims(InternalLabels.CLUSTER_ID).stream().findFirst());
   }
 
   /** Returns the different values that the claims have for an annotation. */

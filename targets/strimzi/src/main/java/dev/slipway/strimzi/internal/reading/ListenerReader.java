@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
 import dev.slipway.core.model.ClusterSpec;
@@ -9,7 +10,6 @@ import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -136,7 +136,7 @@ final class ListenerReader {
   }
 
   private boolean isRendered() {
-    return kafka.get("metadata", "labels", Labels.MANAGED_BY).is(Labels.SLIPWAY);
+    return kafka.get("metadata", "labels", InternalLabels.MANAGED_BY).is(InternalLabels.SLIPWAY);
   }
 
   private static String name(Field listener) {

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.rendering;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
 import dev.slipway.core.model.NodeRequirement;
@@ -13,7 +14,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Names;
@@ -85,7 +85,7 @@ public record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
     boolean isBroker = workload.role() == NodeRole.BROKER;
     Json annotations =
         object(TOPOLOGY, topology(plan))
-            .put(Labels.CLUSTER_ID, plan.clusterId())
+            .put(InternalLabels.CLUSTER_ID, plan.clusterId())
             .putIf(isBroker, BROKERS, Integer.toString(workload.replicas()))
             .putIf(isBroker, SECURED, Boolean.toString(plan.spec().security().isPresent()));
     workload.asked().pod().claimAnnotations().forEach(annotations::put);

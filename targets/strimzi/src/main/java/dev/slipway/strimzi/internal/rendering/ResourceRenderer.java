@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.rendering;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
 import dev.slipway.core.internal.metric.ExporterRules;
@@ -14,7 +15,6 @@ import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
@@ -97,7 +97,7 @@ public final class ResourceRenderer {
   /** Renders an object with the labels and annotations of the cluster. */
   public Resource resource(Kind kind, String name, String field, Object content) {
     Map<String, String> labels = new TreeMap<>(spec.labels());
-    labels.put(Labels.MANAGED_BY, Labels.SLIPWAY);
+    labels.put(InternalLabels.MANAGED_BY, InternalLabels.SLIPWAY);
     if (kind != Kind.KAFKA) {
       labels.put(Resource.CLUSTER, names.cluster());
     }

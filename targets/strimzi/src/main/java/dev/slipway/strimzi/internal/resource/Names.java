@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.resource;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
@@ -93,7 +94,7 @@ public record Names(String cluster, String namespace) {
             program,
             Labels.NAME,
             program,
-            Labels.INSTANCE,
+            InternalLabels.INSTANCE,
             cluster));
     return labels;
   }

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.problem.FailureCode.DATA_AT_RISK;
 import static dev.slipway.core.problem.FailureCode.NOT_OWNED;
 import static dev.slipway.core.problem.FailureCode.UNSUPPORTED_CHANGE;
@@ -16,7 +17,6 @@ import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.internal.write.Effect;
-import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.strimzi.internal.rendering.NodeRenderer;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
@@ -149,7 +149,7 @@ class ChangeChecksTest {
     others = new OtherObjects(false, List.of(secret), List.of());
     live.addAll(render(SPEC));
     assertThat(check(SPEC)).isEmpty();
-    edit(Kind.TOPIC, "/metadata/labels").remove(Labels.MANAGED_BY);
+    edit(Kind.TOPIC, "/metadata/labels").remove(InternalLabels.MANAGED_BY);
     assertThat(check(SPEC))
         .contains("didn't create it for this cluster", "leave the topic audit out");
     assertThat(check(SPEC.withoutTopic("audit"))).isEmpty();
@@ -233,14 +233,14 @@ class ChangeChecksTest {
         .startsWith("DATA_AT_RISK")
         .contains("no cluster id", claims.get(0).getMetadata().getName());
     keepAll(
-        Map.of(Labels.CLUSTER_ID, ID, NodeRenderer.TOPOLOGY, NodeRenderer.topology(plan(SPEC))));
+        Map.of(InternalLabels.CLUSTER_ID, ID, NodeRenderer.TOPOLOGY, NodeRenderer.topology(plan(SPEC))));
     assertThat(check(SPEC)).isEmpty();
     assertThat(check(with(kafka -> kafka.storage("1Gi")))).contains("volumes of at least 2Gi");
     claims
         .get(0)
         .getMetadata()
         .getAnnotations()
-        .putAll(Map.of(Labels.CLUSTER_ID, "other", NodeRenderer.TOPOLOGY, "zookeeper"));
+        .putAll(Map.of(InternalLabels.CLUSTER_ID, "other", NodeRenderer.TOPOLOGY, "zookeeper"));
     assertThat(check(SPEC)).contains("the cluster ids other, " + ID, "as the kept volumes have");
     claims.remove(0);
     assertThat(check(SPEC)).contains("none for the first controller.");
@@ -256,7 +256,7 @@ class ChangeChecksTest {
 
   @Test
   void keepsBrokersAndUsersOfKeptVolumes() {
-    keepAll(Map.of(Labels.CLUSTER_ID, ID));
+    keepAll(Map.of(InternalLabels.CLUSTER_ID, ID));
     claims
         .get(1)
         .getMetadata()
@@ -334,7 +334,7 @@ class ChangeChecksTest {
         .containsExactly(true, withVolumes);
     assertThat(refusal(() -> rules.requireOwnPools(observed()))).isEmpty();
     Stream.of(Kind.KAFKA, Kind.POOL)
-        .forEach(kind -> edit(kind, "/metadata/labels").remove(Labels.MANAGED_BY));
+        .forEach(kind -> edit(kind, "/metadata/labels").remove(InternalLabels.MANAGED_BY));
     assertThat(rules.hasResources(observed(), true)).isFalse();
     assertThat(refusal(() -> rules.requireOwnPools(observed()))).startsWith("NOT_OWNED");
   }
@@ -373,7 +373,7 @@ class ChangeChecksTest {
   @Test
   void refusesVolumesForNodesThatHaveNoneAndTheReverse() {
     ClusterSpec inMemory = with(kafka -> kafka.storage(new StorageSpec.Ephemeral()));
-    keepAll(Map.of(Labels.CLUSTER_ID, ID));
+    keepAll(Map.of(InternalLabels.CLUSTER_ID, ID));
     assertThat(check(inMemory)).contains("volumes of at least 2Gi");
     assertThat(check(SECURED)).isEmpty();
 
@@ -384,7 +384,7 @@ class ChangeChecksTest {
   @Test
   void refusesPoolOfAnotherOwner() {
     live.addAll(render(SPEC));
-    edit(Kind.POOL, "/metadata/labels").remove(Labels.MANAGED_BY);
+    edit(Kind.POOL, "/metadata/labels").remove(InternalLabels.MANAGED_BY);
 
     assertThat(check(SPEC)).contains("choose another name for the cluster");
   }

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.model.StorageSpec.ephemeral;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
@@ -486,7 +487,7 @@ class ReplayApiServerTest {
                 .withNamespace(cluster)
                 .withName(name)
                 .withLabels(new Names(cluster, cluster).selector())
-                .addToAnnotations(Labels.CLUSTER_ID, "AAAAAAAAAAAAAAAAAAAAAQ")
+                .addToAnnotations(InternalLabels.CLUSTER_ID, "AAAAAAAAAAAAAAAAAAAAAQ")
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
@@ -726,7 +727,7 @@ class ReplayApiServerTest {
         "none for the first controller");
     claim.patch(
         merge,
-        object("metadata", object("annotations", object(Labels.CLUSTER_ID, "-")))
+        object("metadata", object("annotations", object(InternalLabels.CLUSTER_ID, "-")))
             .toString()
             .replace("\"-\"", "null"));
     assertFails(FailureCode.DATA_AT_RISK, () -> target.deploy(spec), "no cluster id");
