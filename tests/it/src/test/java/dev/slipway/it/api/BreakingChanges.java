@@ -24,7 +24,7 @@ final class BreakingChanges {
 
   private static final Set<String> RESTRICTIONS = Set.of("abstract", "final", "sealed");
   private static final Set<String> CONNECTIVES =
-      Set.of("", "extends", "implements", "deprecated", "internal");
+      Set.of("", "extends", "implements", "deprecated");
 
   private final Map<String, Type> released;
   private final Map<String, Type> present;

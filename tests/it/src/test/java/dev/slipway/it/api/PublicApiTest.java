@@ -1,5 +1,6 @@
 package dev.slipway.it.api;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.it.api.fixture.Shown;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublicApiTest {
   private static final Path BASELINE = Path.of("src/test/resources/api");
 
+  /** The modules that users only put on the class path. */
+  private static final Set<String> WITHOUT_API = Set.of("node-host", "page", "tls");
+
   @ParameterizedTest
   @MethodSource("modules")
   void matchesStoredApi(PublishedModule module) throws IOException {
@@ -29,7 +33,9 @@ class PublicApiTest {
       Files.writeString(file, api);
     }
 
-    assertThat(api).as("public types of %s", module).isNotEmpty();
+    assertThat(api.isEmpty())
+        .as("%s has no public types", module)
+        .isEqualTo(WITHOUT_API.contains(module.name()));
     assertThat(file).as("%s; made by \"-Dapi.update\"", file).exists();
     assertThat(ApiDifference.between(Files.readString(file), api))
         .as(

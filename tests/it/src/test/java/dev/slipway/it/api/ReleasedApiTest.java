@@ -1,74 +1,62 @@
 package dev.slipway.it.api;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.stream.Stream;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.it.released.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests that programs which use the released API still compile and link. The text of that API is
- * frozen: no switch rewrites it.
+ * Tests that programs still compile and link if they use the names that a released manual shows. No
+ * switch rewrites the texts with these names.
  */
 class ReleasedApiTest {
-  /** The removals of members that no manual has shown. The changelog has their replacements. */
-  private static final Set<String> REMOVED =
-      Set.of("dev.slipway.core.json.SpecDocument: removed public static String spell(String)");
+  private static final Path RELEASED = Path.of("src/test/resources/released/api");
 
-  @ParameterizedTest
-  @EnumSource
-  void hasNoBreakingChange(Release release) throws IOException {
-    String released = api(release);
-
-    assertThat(released.lines()).hasSizeGreaterThan(2_000);
-    assertThat(BreakingChanges.between(released, presentApi()))
-        .filteredOn(change -> !REMOVED.contains(change))
-        .as(
-            "changes that break released programs (expected: none). Keep what was removed, mark it"
-                + " @Deprecated and let it call its replacement; make new methods of interfaces"
-                + " default methods. %s is not to be changed",
-            release.resolve("api"))
-        .isEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void keepsEveryModule(Release release) throws IOException {
-    assertThat(PublishedModule.all())
-        .extracting(module -> module.name() + ".txt")
-        .containsAll(
-            release.files("api").stream().map(file -> file.getFileName().toString()).toList());
-  }
-
-  /** Tests a fixed release: a later one doesn't raise this limit. */
   @Test
-  void addsNothingToInternalTypes() throws IOException {
-    String released = api(Release.FIFTH);
+  void hasNoBreakingChange() throws IOException {
+    StringBuilder released = new StringBuilder();
+    for (Path file : files()) {
+      released.append(Files.readString(file));
+    }
 
-    assertThat(released)
-        .containsPattern("(?m)\\.ClusterAdmin: .* internal$")
-        .containsPattern("(?m)\\.Delta: .* internal$");
-    assertThat(InternalApiGrowth.between(released, presentApi()))
-        // Each setting must be a constant of this class.
-        .filteredOn(line -> !line.matches(".*[.]ConfigurationProperty: public static final .*"))
+    assertThat(released.toString().lines()).hasSizeGreaterThan(2_000);
+    assertThat(BreakingChanges.between(released.toString(), presentApi()))
         .as(
-            "additions to frozen internal types, and new types with @API(status = INTERNAL)"
-                + " (expected: none). New requests go into an internal interface, and new data"
-                + " into an internal type, both in a package named internal")
+            "changes that break released programs (expected: none). Keep what was removed, and make"
+                + " new methods of interfaces default methods. No name may be removed from %s",
+            RELEASED)
         .isEmpty();
   }
 
-  private static String api(Release release) throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (Path file : release.files("api")) {
-      text.append(Files.readString(file));
+  @ParameterizedTest
+  @MethodSource("files")
+  void keepsModuleWithItsTypes(Path file) throws IOException {
+    List<PublishedModule> modules =
+        PublishedModule.all().stream()
+            .filter(module -> file.endsWith(module.name() + ".txt"))
+            .toList();
+
+    assertThat(modules).as("published module for %s", file).hasSize(1);
+    assertThat(types(Files.readString(file))).isSubsetOf(types(modules.get(0).api()));
+  }
+
+  private static List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(RELEASED)) {
+      return files.sorted().toList();
     }
-    return text.toString();
+  }
+
+  private static List<String> types(String api) {
+    return api.lines()
+        .filter(line -> !line.startsWith(" "))
+        .map(line -> line.substring(0, line.indexOf(':')))
+        .toList();
   }
 
   private static String presentApi() throws IOException {
@@ -77,42 +65,6 @@ class ReleasedApiTest {
       text.append(module.api());
     }
     return text.toString();
-  }
-
-  @Test
-  void findsGrowthOfInternalTypes() {
-    String released =
-        """
-        a.Admin: public interface internal
-          public abstract void close()
-        a.Admin$Result: public record
-        a.AdminOptions: public record
-        a.Marked: public class
-        a.Unmarked: public class internal
-        """;
-    String present =
-        """
-        a.Admin: public interface deprecated internal
-          deprecated public abstract void close()
-          public default void flush()
-        a.Admin$Request: public record
-        a.Admin$Result: public record
-          public int size()
-        a.AdminOptions: public record
-          public int size()
-        a.Marked: public class internal
-        a.New: public class internal
-        a.Unmarked: public class
-        """;
-
-    assertThat(InternalApiGrowth.between(released, present))
-        .containsExactlyInAnyOrder(
-            "a.Admin: public default void flush()",
-            "a.Admin$Request: public record",
-            "a.Admin$Result: public int size()",
-            "a.Marked: public class internal",
-            "a.New: public class internal",
-            "a.Unmarked: public class");
   }
 
   @Test

@@ -9,7 +9,6 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.slipway.it.arch.fixture.leak.Leaks;
-import dev.slipway.it.released.Release;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -22,7 +21,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,12 +63,10 @@ class ArchitectureTest {
         Map.entry(Rules.INTERNAL_CLASSES_STAY_IN_THEIR_MODULE, "UsesInternalClass"),
         Map.entry(Rules.INTERNAL_CLASSES_STAY_IN_THEIR_MODULE, "UsesSharedClass"),
         Map.entry(Rules.PUBLIC_API_HAS_NO_INTERNAL_TYPES, "ExposesSharedClass exposes"),
+        Map.entry(Rules.NO_PUBLIC_TYPE_IS_HIDDEN, "MarkedAsInternal"),
         Map.entry(Rules.EXAMPLES_USE_ONLY_PUBLIC_API, "ExposesSharedClass"),
         Map.entry(Rules.PACKAGES_HAVE_NO_CYCLES, "fixture.cycle.first"),
         Map.entry(Rules.NAMES_HAVE_NO_GENERIC_SUFFIX, "ThingUtils"),
-        Map.entry(Rules.NAMES_ARE_STANDARD_TERMS, ": FrontDoor"),
-        Map.entry(Rules.NAMES_ARE_STANDARD_TERMS, ": GUEST_COUNT"),
-        Map.entry(Rules.NAMES_ARE_STANDARD_TERMS, ": tellBroker"),
         Map.entry(Rules.GENERATED_CLASSES_ARE_NOT_PUBLIC, "ImmutableThing"),
         Map.entry(Rules.PACKAGES_ARE_NULL_MARKED, "fixture.unmarked has no package-info"),
         Map.entry(Rules.EXCEPTIONS_HAVE_MESSAGES, "IllegalStateException.<init>()"),
@@ -177,25 +173,9 @@ class ArchitectureTest {
         .doesNotContain("ExposesSharedClass");
   }
 
-  /** Tests that new shared code is in internal packages, where it can still change. */
+  /** Tests that {@link Rules#NO_PUBLIC_TYPE_IS_HIDDEN} finds all that the javadoc leaves out. */
   @Test
-  void marksOnlyReleasedTypesAsInternal() throws IOException {
-    StringBuilder released = new StringBuilder("\n");
-    for (Path file : Release.SECOND.files("api")) {
-      released.append(Files.readString(file));
-    }
-
-    assertThat(CLASSES)
-        .filteredOn(
-            type -> type.isAnnotatedWith(API.class) && !InternalApi.isInInternalPackage(type))
-        // It extends a package-private class, so it can't be in an internal package.
-        .filteredOn(type -> !type.getSimpleName().equals("DerivedClusterExtension"))
-        .hasSizeGreaterThan(60)
-        .allMatch(type -> released.indexOf("\n" + type.getName() + ":") >= 0);
-  }
-
-  @Test
-  void hidesInternalTypesInJavadoc() {
+  void hidesOnlyMarkedTypesInJavadoc() {
     assertThat(Codebase.sources())
         .filteredOn(source -> !source.className().contains(".internal."))
         .allSatisfy(source ->

@@ -8,31 +8,19 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
-import dev.slipway.it.released.FrozenInternalTypes;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
  * Tells the code that only Slipway uses from its public API. That code is in packages named {@code
- * internal}, or is a released type with {@code @API(status = INTERNAL)}.
+ * internal}.
  */
 final class InternalApi {
   private InternalApi() {}
 
   static boolean isInternal(JavaClass type) {
-    return isInInternalPackage(type) || isMarked(type);
-  }
-
-  static boolean isInInternalPackage(JavaClass type) {
     return (type.getPackageName() + ".").matches("dev\\.slipway\\..*\\.internal\\..*");
-  }
-
-  /** Checks whether a type of Slipway, or the type around it, has the status {@code INTERNAL}. */
-  static boolean isMarked(JavaClass type) {
-    return type.getPackageName().startsWith("dev.slipway.")
-        && (internal(type.tryGetAnnotationOfType(API.class)).isPresent()
-            || type.getEnclosingClass().filter(InternalApi::isMarked).isPresent());
   }
 
   private static Optional<API> internal(Optional<API> annotation) {
@@ -53,10 +41,10 @@ final class InternalApi {
         .anyMatch(allowed -> (user.getPackageName() + ".").startsWith(allowed + "."));
   }
 
-  /** Checks whether a type is in the API texts, which also have marked and frozen types. */
+  /** Checks whether a type is in the API texts. */
   static boolean isInApiText(JavaClass type) {
     return isVisible(type)
-        && (!isInInternalPackage(type) || FrozenInternalTypes.contains(type.getName()))
+        && !isInternal(type)
         && type.getEnclosingClass().map(InternalApi::isInApiText).orElse(true);
   }
 
@@ -79,17 +67,8 @@ final class InternalApi {
   private static Stream<String> leaks(JavaClass type, String place, Stream<JavaType> signature) {
     return signature
         .flatMap(used -> used.getAllInvolvedRawTypes().stream())
-        .filter(used -> !mayExpose(type, place, used))
+        .filter(InternalApi::isInternal)
         .map(used -> type.getName() + " exposes " + used.getName() + " in " + place);
-  }
-
-  private static boolean mayExpose(JavaClass type, String place, JavaClass used) {
-    if (!isInInternalPackage(used)) {
-      return !isMarked(used) || isInternal(type);
-    }
-    return FrozenInternalTypes.contains(type.getName())
-        ? FrozenInternalTypes.contains(used.getName())
-        : FrozenInternalTypes.isReleasedIn(place, used.getName());
   }
 
   /** Returns a type, and the supertypes whose members users can only reach through it. */

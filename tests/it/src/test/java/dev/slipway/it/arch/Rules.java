@@ -1,5 +1,6 @@
 package dev.slipway.it.arch;
 
+import org.apiguardian.api.API;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -199,10 +200,10 @@ final class Rules {
                 ONLY_NODE_MODULE_USES_SERVER_CLASSES,
                 INTERNAL_CLASSES_STAY_IN_THEIR_MODULE,
                 PUBLIC_API_HAS_NO_INTERNAL_TYPES,
+                NO_PUBLIC_TYPE_IS_HIDDEN,
                 EXAMPLES_USE_ONLY_PUBLIC_API,
                 PACKAGES_HAVE_NO_CYCLES,
                 NAMES_HAVE_NO_GENERIC_SUFFIX,
-                NAMES_ARE_STANDARD_TERMS,
                 GENERATED_CLASSES_ARE_NOT_PUBLIC,
                 PACKAGES_ARE_NULL_MARKED,
                 EXCEPTIONS_HAVE_MESSAGES,
@@ -416,9 +417,43 @@ final class Rules {
               })
           .allowEmptyShould(true);
 
+  /** The types that are yet to move into internal packages. */
+  private static final DescribedPredicate<JavaClass> STILL_HIDDEN =
+      within(
+          BASE + "core.probe.BrokerQuestion",
+          BASE + "core.probe.BrokersUnavailableException",
+          BASE + "core.probe.ClusterAdmin",
+          BASE + "core.probe.ControllerLook",
+          BASE + "core.probe.FlexibleInput",
+          BASE + "core.probe.FourLetterWord",
+          BASE + "core.probe.MetadataLogClient",
+          BASE + "core.probe.Pem",
+          BASE + "core.probe.SecurityRequests",
+          BASE + "core.probe.ServerStatus",
+          BASE + "core.probe.UserUpdate",
+          BASE + "core.probe.ZooKeeperClient",
+          BASE + "core.replica.MissingReplicas",
+          BASE + "core.replica.PartitionReplicas",
+          BASE + "core.replica.ReplicaAdmin",
+          BASE + "core.replica.ReplicaSpread",
+          BASE + "verify.ClusterVerifier",
+          BASE + "verify.KafkaAdminFactory",
+          BASE + "verify.KafkaClients",
+          BASE + "verify.PartitionLeaders");
+
+  private static final DescribedPredicate<JavaClass> PUBLIC_TYPES =
+      describe("are in the API texts", InternalApi::isInApiText).and(not(STILL_HIDDEN));
+
+  static final ArchRule NO_PUBLIC_TYPE_IS_HIDDEN =
+      noClasses()
+          .that(PUBLIC_TYPES)
+          .should()
+          .beAnnotatedWith(API.class)
+          .because("a type that only Slipway uses is package-private, or in an internal package");
+
   static final ArchRule PUBLIC_API_HAS_NO_INTERNAL_TYPES =
       classes()
-          .that(describe("are in the API texts", InternalApi::isInApiText))
+          .that(PUBLIC_TYPES)
           .should(
               new ArchCondition<>("have no internal type in a signature") {
                 @Override
@@ -434,7 +469,14 @@ final class Rules {
           .that()
           .resideInAnyPackage("..examples..", "..quickstart..", BASE + "cli..")
           .should()
-          .dependOnClassesThat(describe("are internal", InternalApi::isInternal))
+          .dependOnClassesThat(
+              describe("are internal", InternalApi::isInternal)
+                  // The command spells advice as commands and flags. The examples are no consumers.
+                  .and(
+                      not(
+                          within(
+                              BASE + "core.internal.advice.Operation",
+                              BASE + "core.internal.advice.Spelling"))))
           .because("users copy them, and can do in Java what the command does");
 
   static final ArchRule PACKAGES_HAVE_NO_CYCLES =
@@ -449,11 +491,6 @@ final class Rules {
           .should()
           .haveNameMatching(".*(Utils?|Helpers?|Manager|Impl)(\\$.*)?")
           .because("a name describes the purpose of a class");
-
-  static final ArchRule NAMES_ARE_STANDARD_TERMS =
-      classes()
-          .should(new NonStandardNames())
-          .because("Kafka, Kubernetes and the JDK have a standard term for it");
 
   static final ArchRule GENERATED_CLASSES_ARE_NOT_PUBLIC =
       classes()

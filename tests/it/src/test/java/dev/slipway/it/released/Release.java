@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A released commit, whose public API and stored files are frozen among the resources. */
+/** A released commit, whose stored files are frozen among the resources. */
 public enum Release {
   FIRST("cbee35fc"),
   SECOND("96d3dd9f"),
