@@ -58,8 +58,13 @@ final class PublicApi {
         && !type.isAnonymousClass()
         && !type.isLocalClass()
         && !(type.getPackageName() + ".").contains(".internal.")
-        && !type.isAnnotationPresent(API.class)
+        && !isMarkedInternal(type)
         && (around == null || isVisible(around));
+  }
+
+  private static boolean isMarkedInternal(Class<?> type) {
+    API api = type.getAnnotation(API.class);
+    return api != null && api.status() == API.Status.INTERNAL;
   }
 
   private static String declaration(Class<?> type) {
