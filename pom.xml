@@ -140,6 +140,8 @@
     <phase.licenses>none</phase.licenses>
     <phase.archives>none</phase.archives>
     <phase.analysis>none</phase.analysis>
+    <!-- A module without public API sets it to ${phase.archives}, and skips javadoc. -->
+    <phase.empty-javadoc>none</phase.empty-javadoc>
   </properties>
 
   <dependencyManagement>
@@ -611,6 +613,23 @@
               </manifestEntries>
             </archive>
           </configuration>
+          <executions>
+            <!-- Maven Central requires a javadoc jar, but javadoc fails without public types. -->
+            <execution>
+              <id>empty-javadoc</id>
+              <phase>${phase.empty-javadoc}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+              <configuration>
+                <classifier>javadoc</classifier>
+                <includes>
+                  <include>META-INF/LICENSE</include>
+                  <include>META-INF/NOTICE</include>
+                </includes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -638,7 +657,7 @@
             <quiet>true</quiet>
             <show>protected</show>
             <!-- The packages that are named internal, or have only types with @API(status = INTERNAL). -->
-            <excludePackageNames>*.internal,*.internal.*,dev.slipway.core.replica,dev.slipway.node.*,org.*</excludePackageNames>
+            <excludePackageNames>*.internal,*.internal.*,dev.slipway.core.replica,org.*</excludePackageNames>
             <!-- No module path: Kafka's kafka_2.13.jar has no name that is a module's. -->
             <legacyMode>true</legacyMode>
             <notimestamp>true</notimestamp>
@@ -659,7 +678,7 @@
               <id>default-cli</id>
               <configuration>
                 <overview>${maven.multiModuleProjectDirectory}/docs/overview.html</overview>
-                <skippedModules>slipway-node-host,slipway-test-support</skippedModules>
+                <skippedModules>slipway-node-host,slipway-page,slipway-tls,slipway-test-support</skippedModules>
               </configuration>
             </execution>
             <execution>

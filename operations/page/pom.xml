@@ -17,6 +17,8 @@
   <properties>
     <surefire.forks>2</surefire.forks>
     <automatic.module.name>dev.slipway.page</automatic.module.name>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <phase.empty-javadoc>${phase.archives}</phase.empty-javadoc>
   </properties>
 
   <dependencies>

@@ -16,6 +16,8 @@
 
   <properties>
     <automatic.module.name>dev.slipway.tls</automatic.module.name>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <phase.empty-javadoc>${phase.archives}</phase.empty-javadoc>
   </properties>
 
   <dependencies>

@@ -1,4 +1,4 @@
-/** The certificate authority, with keys and certificates in the PEM format. */
+/** Issues the certificates of secured clusters with Bouncy Castle. */
 @NullMarked
 package dev.slipway.tls.internal;
 

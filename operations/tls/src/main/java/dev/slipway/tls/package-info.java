@@ -1,5 +1,0 @@
-/** Issues the certificates of secured clusters with Bouncy Castle. */
-@NullMarked
-package dev.slipway.tls;
-
-import org.jspecify.annotations.NullMarked;
