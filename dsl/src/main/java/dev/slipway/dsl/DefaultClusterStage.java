@@ -1,5 +1,6 @@
 package dev.slipway.dsl;
 
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -7,7 +8,6 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MetadataQuorum;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;

@@ -1,11 +1,11 @@
 package dev.slipway.dsl;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.function.Consumer;
 

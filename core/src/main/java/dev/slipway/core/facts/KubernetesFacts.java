@@ -1,8 +1,8 @@
 package dev.slipway.core.facts;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.builder.SpecStyle;
+import dev.slipway.core.model.ClusterSpec;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.slipway.core.facts;
 
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.builder.SpecStyle;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
-import dev.slipway.core.internal.builder.SpecStyle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

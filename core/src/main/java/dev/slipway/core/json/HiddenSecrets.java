@@ -3,9 +3,9 @@ package dev.slipway.core.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PatchSpec;
-import dev.slipway.core.internal.text.Secrets;
 import java.util.List;
 import java.util.function.Predicate;
 

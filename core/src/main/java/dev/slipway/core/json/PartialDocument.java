@@ -1,10 +1,10 @@
 package dev.slipway.core.json;
 
 import dev.slipway.core.internal.advice.Spelling;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.PodSpec;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import java.util.Collection;

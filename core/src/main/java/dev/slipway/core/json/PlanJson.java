@@ -1,7 +1,5 @@
 package dev.slipway.core.json;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
-import dev.slipway.core.plan.ListenerSecurity;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
@@ -11,10 +9,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ConfigFile;
+import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeConfig;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,9 @@ public final class PlanJson {
     mapper.setAnnotationIntrospector(
         AnnotationIntrospector.pair(
             AnnotationIntrospector.pair(
-                new SealedSubtypes(ClusterPlan.class.getPackage(), Map.of(ListenerSecurity.class, ListenerProtocol.class)),
+                new SealedSubtypes(
+                    ClusterPlan.class.getPackage(),
+                    Map.of(ListenerSecurity.class, ListenerProtocol.class)),
                 new SortedSetSerializer()),
             ofSpecs.getSerializationConfig().getAnnotationIntrospector()));
     return mapper;

@@ -1,6 +1,5 @@
 package dev.slipway.core.json;
 
-import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +57,7 @@ final class SealedSubtypes extends NopAnnotationIntrospector {
   }
 
   private boolean isChoice(Class<?> type) {
-    return variants.containsKey(type) || (type.isSealed() && type.getPackageName().equals(packageName));
+    return variants.containsKey(type)
+        || (type.isSealed() && type.getPackageName().equals(packageName));
   }
 }

@@ -1,10 +1,10 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

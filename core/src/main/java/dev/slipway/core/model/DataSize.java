@@ -1,9 +1,9 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.text.PrintableText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.List;
 import java.util.Optional;
 

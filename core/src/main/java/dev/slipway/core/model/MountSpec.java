@@ -1,6 +1,7 @@
 package dev.slipway.core.model;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
+
 /**
  * A further volume, which the server's container can read in a folder.
  *

@@ -1,9 +1,9 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
+import dev.slipway.core.internal.text.InvalidValueException;
 import java.util.Map;
 import java.util.Optional;
 import org.immutables.value.Value;

@@ -22,7 +22,8 @@ final class Normalizer {
     Map<String, Object> attributes = new LinkedHashMap<>();
     for (SpecAttribute attribute : SpecAttribute.of(value)) {
       Object read = attribute.read(value);
-      Object normalized = attribute.annotation(Format.class).map(format -> normalize(read, format)).orElse(read);
+      Object normalized =
+          attribute.annotation(Format.class).map(format -> normalize(read, format)).orElse(read);
       // Most values stay the same object, and the first comparison of a record is slow.
       normal &= Objects.equals(normalized, read);
       attributes.put(attribute.name(), normalized);

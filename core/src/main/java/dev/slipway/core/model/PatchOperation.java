@@ -1,10 +1,10 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;

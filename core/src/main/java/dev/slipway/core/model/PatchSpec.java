@@ -1,8 +1,8 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.PrintableText;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
 import java.util.List;
 import java.util.Map;

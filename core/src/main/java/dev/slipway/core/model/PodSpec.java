@@ -1,12 +1,11 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.builder.SpecStyle;
 import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.internal.builder.SpecStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.Map;
 import java.util.Optional;
 import org.immutables.value.Value;

@@ -1,7 +1,7 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.InvalidValueException;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Quantities;
 import java.time.Duration;
 import java.util.Objects;

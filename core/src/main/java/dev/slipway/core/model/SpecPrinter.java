@@ -1,7 +1,7 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.text.Quantities;
+import dev.slipway.core.internal.text.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.Secrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,9 +1,8 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
 import java.util.List;
 import java.util.Optional;

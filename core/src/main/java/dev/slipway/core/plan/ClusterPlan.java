@@ -1,8 +1,8 @@
 package dev.slipway.core.plan;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.VersionedSpec;
 import dev.slipway.core.problem.Problem;
 import java.util.ArrayList;

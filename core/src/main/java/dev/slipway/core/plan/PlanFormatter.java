@@ -1,7 +1,7 @@
 package dev.slipway.core.plan;
 
-import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;

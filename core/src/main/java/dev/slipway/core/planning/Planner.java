@@ -1,8 +1,8 @@
 package dev.slipway.core.planning;
 
 import dev.slipway.core.facts.TargetFacts;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.BrokerPlan;

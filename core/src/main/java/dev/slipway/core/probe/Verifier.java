@@ -1,7 +1,7 @@
 package dev.slipway.core.probe;
 
-import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.MissingProviderException;
 import java.time.Duration;

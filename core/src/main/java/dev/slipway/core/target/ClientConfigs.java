@@ -1,8 +1,8 @@
 package dev.slipway.core.target;
 
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;

@@ -1,17 +1,17 @@
 package dev.slipway.core.target;
 
 import dev.slipway.core.backup.Backup;
-import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.backup.Restore;
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.layout.Racks;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.MissingProviderException;
 import java.math.BigInteger;

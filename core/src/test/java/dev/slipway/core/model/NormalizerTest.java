@@ -1,8 +1,8 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.builder.SpecAttribute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.builder.SpecAttribute;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.internal.text.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.text.Secrets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

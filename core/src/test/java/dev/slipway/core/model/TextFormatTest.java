@@ -1,8 +1,8 @@
 package dev.slipway.core.model;
 
-import dev.slipway.core.planning.internal.check.SpecText;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.planning.internal.check.SpecText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;

@@ -3,11 +3,11 @@ package dev.slipway.core.planning;
 import static dev.slipway.core.planning.Samples.KUBERNETES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

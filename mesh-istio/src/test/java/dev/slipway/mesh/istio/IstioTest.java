@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.SpecKind;
-import dev.slipway.core.planning.internal.check.SpecText;
 import dev.slipway.core.model.TextFormat;
+import dev.slipway.core.planning.internal.check.SpecText;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

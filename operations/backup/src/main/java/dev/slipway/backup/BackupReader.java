@@ -1,9 +1,9 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.RecordFileReader.Run;
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.problem.BackupException;
 import java.io.IOException;
 import java.util.HashMap;

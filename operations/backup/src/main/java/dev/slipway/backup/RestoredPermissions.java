@@ -2,9 +2,9 @@ package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Acl;
 import dev.slipway.backup.ClusterSnapshot.Quota;
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.text.ShortList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

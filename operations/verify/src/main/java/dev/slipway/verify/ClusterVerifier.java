@@ -1,9 +1,10 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.internal.access.PortAccess;
+import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -13,7 +14,6 @@ import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;

@@ -1,5 +1,7 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
@@ -7,8 +9,6 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.SecurityRequests;

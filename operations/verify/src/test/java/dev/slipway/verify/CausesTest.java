@@ -1,10 +1,10 @@
 package dev.slipway.verify;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.verify.internal.request.KafkaErrors.NO_BROKER;
 import static dev.slipway.verify.internal.request.KafkaErrors.SILENT_BROKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;

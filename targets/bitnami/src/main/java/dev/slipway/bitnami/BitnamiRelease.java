@@ -1,9 +1,9 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.TimeLimit;

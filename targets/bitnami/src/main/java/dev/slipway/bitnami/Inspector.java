@@ -1,6 +1,5 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.NamespacesSpec;
@@ -8,6 +7,7 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.Omission.Impact;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
 import dev.slipway.kubernetes.internal.takeover.ForeignCluster;
@@ -168,8 +168,8 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
         Stream.concat(sets.stream(), objects.changeable().stream()).toList(),
         others(
             objects,
-            zookeeper.filter(
-                set -> servers.isEmpty() && label(set, InternalLabels.INSTANCE).equals(release.name()))));
+            zookeeper.filter(set ->
+                servers.isEmpty() && label(set, InternalLabels.INSTANCE).equals(release.name()))));
   }
 
   /**

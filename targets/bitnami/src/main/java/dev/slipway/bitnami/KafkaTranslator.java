@@ -1,7 +1,8 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KafkaSpec;
@@ -13,7 +14,6 @@ import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;

@@ -1,10 +1,10 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.ResourcesSpec;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.kubernetes.internal.library.JsonTrees;

@@ -1,7 +1,7 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
 import java.util.Collection;

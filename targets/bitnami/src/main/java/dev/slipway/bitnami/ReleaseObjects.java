@@ -1,11 +1,11 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.problem.Omission.Impact;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;

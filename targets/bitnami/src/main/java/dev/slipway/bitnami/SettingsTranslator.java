@@ -1,12 +1,12 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.internal.user.SharedPermissions;
-import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.problem.Omission.Impact;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.verify.internal.existing.SettingImpacts;
 import java.util.List;
 import java.util.Map;

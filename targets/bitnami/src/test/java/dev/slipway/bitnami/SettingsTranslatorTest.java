@@ -2,8 +2,8 @@ package dev.slipway.bitnami;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.problem.Omission;
 import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.problem.Omission;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

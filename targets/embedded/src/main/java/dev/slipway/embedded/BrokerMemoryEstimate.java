@@ -1,10 +1,10 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.settings.Setting;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeConfig;
-import dev.slipway.core.internal.settings.Setting;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 
 /**
  * An estimate of the most memory that the buffers of one broker can take. All brokers of a cluster

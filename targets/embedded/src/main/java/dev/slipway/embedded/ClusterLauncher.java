@@ -2,15 +2,15 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.internal.warning.WarningLog;
-import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.internal.check.LimitChecks;
 import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import dev.slipway.embedded.internal.folder.UserTempFolder;
 import dev.slipway.embedded.internal.port.ClusterPorts;

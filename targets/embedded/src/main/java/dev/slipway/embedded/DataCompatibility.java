@@ -2,8 +2,8 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
-import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.migration.KraftMigration;
+import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;

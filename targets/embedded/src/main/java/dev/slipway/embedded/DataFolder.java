@@ -1,10 +1,11 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.layout.ClusterId;
+import dev.slipway.core.internal.loading.ContextLoader;
 import dev.slipway.core.internal.system.FileRetry;
 import dev.slipway.core.internal.system.FileTree;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.json.SpecJson;
-import dev.slipway.core.internal.loading.ContextLoader;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.TopicSpec;
@@ -19,7 +20,6 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.replica.MissingReplicas;
-import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.process.TopicsFile;
 import java.io.IOException;

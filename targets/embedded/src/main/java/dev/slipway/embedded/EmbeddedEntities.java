@@ -1,18 +1,18 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.security.Credentials;
+import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.update.UpdatableCluster;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.UserUpdate;
-import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
 import java.time.Instant;

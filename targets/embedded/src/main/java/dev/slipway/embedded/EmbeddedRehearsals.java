@@ -1,13 +1,13 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.migration.KraftMigration;
+import dev.slipway.core.internal.migration.RehearsalRunner;
+import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.internal.time.Timeout;
-import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.Rehearsal;
-import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.LayoutSpec;
@@ -36,17 +36,17 @@ final class EmbeddedRehearsals {
 
   /** The service provider for rehearsals. */
   public static final class Provider implements RehearsalRunner {
-  @Override
-  public Rehearsal run(KraftMigration migration, ZooKeeperMetadata metadata, TimeLimit limit) {
-    return EmbeddedRehearsals.run(
-        migration,
-        metadata,
-        EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
-            .with(draft -> {
-              draft.limit = Timeout.exact(limit.limit());
-              draft.startsWarm = false;
-            }));
-  }
+    @Override
+    public Rehearsal run(KraftMigration migration, ZooKeeperMetadata metadata, TimeLimit limit) {
+      return EmbeddedRehearsals.run(
+          migration,
+          metadata,
+          EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
+              .with(draft -> {
+                draft.limit = Timeout.exact(limit.limit());
+                draft.startsWarm = false;
+              }));
+    }
   }
 
   static Rehearsal run(

@@ -1,20 +1,20 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.configuration.Configuration;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
-import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.migration.KraftMigration;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.warning.WarningLog;
-import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.migration.Rehearsal;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.MissingProviderException;

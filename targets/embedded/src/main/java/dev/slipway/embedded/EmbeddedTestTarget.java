@@ -13,36 +13,36 @@ import java.nio.file.Path;
  * folder and loopback ports, and the next start removes what a crash has left.
  */
 record EmbeddedTestTarget(EmbeddedTarget target) implements TestTarget {
-    @Override
-    public Deployment deploy(Request request) {
-      EmbeddedTarget withPlugins =
-          target.plugins(ClassPathPlugins.of(request.spec()).toArray(Path[]::new));
-      if (request.reused()) {
-        return withPlugins.reused().deploy(request.spec());
-      }
-      EmbeddedTarget chosen = request.networkFaults() ? withPlugins.networkFaults() : withPlugins;
-      return (request.oneProcessPerNode() ? chosen.oneProcessPerNode() : chosen)
-          .deploy(request.spec());
+  @Override
+  public Deployment deploy(Request request) {
+    EmbeddedTarget withPlugins =
+        target.plugins(ClassPathPlugins.of(request.spec()).toArray(Path[]::new));
+    if (request.reused()) {
+      return withPlugins.reused().deploy(request.spec());
     }
+    EmbeddedTarget chosen = request.networkFaults() ? withPlugins.networkFaults() : withPlugins;
+    return (request.oneProcessPerNode() ? chosen.oneProcessPerNode() : chosen)
+        .deploy(request.spec());
+  }
 
-    @Override
-    public void close() {}
+  @Override
+  public void close() {}
 
   /** The service provider for this target. */
   public static final class Provider implements TestTargetProvider {
-  @Override
-  public String name() {
-    return "embedded";
-  }
+    @Override
+    public String name() {
+      return "embedded";
+    }
 
-  @Override
-  public TestTarget open(TestRun run) {
-    Configuration configuration = Configuration.ofTestRun(run::setting);
-    return new EmbeddedTestTarget(
-        EmbeddedTarget.create(configuration)
-            .sharingJvm()
-            .withEarlyFetchResponse(
-                configuration.value(ConfigurationProperty.EARLY_FETCH_RESPONSE)));
-  }
+    @Override
+    public TestTarget open(TestRun run) {
+      Configuration configuration = Configuration.ofTestRun(run::setting);
+      return new EmbeddedTestTarget(
+          EmbeddedTarget.create(configuration)
+              .sharingJvm()
+              .withEarlyFetchResponse(
+                  configuration.value(ConfigurationProperty.EARLY_FETCH_RESPONSE)));
+    }
   }
 }

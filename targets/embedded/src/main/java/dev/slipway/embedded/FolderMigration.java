@@ -1,14 +1,14 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.log.Loggers;
-import dev.slipway.core.internal.progress.MigrationProgress;
-import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.internal.migration.MetadataStores;
-import dev.slipway.core.migration.Rehearsal;
+import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.internal.migration.ZooKeeperMetadata;
+import dev.slipway.core.internal.progress.MigrationProgress;
+import dev.slipway.core.internal.warning.WarningLog;
+import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;

@@ -1,7 +1,10 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -9,12 +12,9 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.internal.security.ClientLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SaslMechanism;
@@ -14,7 +15,6 @@ import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.core.internal.security.ClientLogin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.migration.MetadataStores;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;

@@ -1,17 +1,17 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.identity.Issuer;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.Principals;
+import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.internal.trust.ListenerTrust;
 import dev.slipway.core.internal.trust.SubjectIssuer;
 import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.internal.user.TrustStores;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
-import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.trust.CertificateAuthority;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.finding.Findings;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,11 +1,11 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.PlannedSetting;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;

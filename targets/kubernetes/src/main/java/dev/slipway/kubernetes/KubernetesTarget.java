@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes;
 
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.migration.Rehearsal;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;

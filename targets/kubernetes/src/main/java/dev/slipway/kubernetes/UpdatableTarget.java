@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes;
 
-import dev.slipway.core.internal.update.UpdatableCluster;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.update.UpdatableCluster;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;

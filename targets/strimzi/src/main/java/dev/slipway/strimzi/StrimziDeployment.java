@@ -1,22 +1,22 @@
 package dev.slipway.strimzi;
 
-import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.backup.Restore;
-import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.page.LazyPage;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.restore.BackupProvider;
+import dev.slipway.core.internal.security.ClientLogin;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.Deployment;
-import dev.slipway.core.internal.page.LazyPage;
 import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.internal.call.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;

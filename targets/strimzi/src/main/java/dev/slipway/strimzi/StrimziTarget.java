@@ -1,7 +1,7 @@
 package dev.slipway.strimzi;
 
-import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;

@@ -1,6 +1,9 @@
 package dev.slipway.core.internal.access;
 
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
@@ -13,13 +16,10 @@ import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

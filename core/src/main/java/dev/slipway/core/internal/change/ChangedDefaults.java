@@ -1,14 +1,14 @@
 package dev.slipway.core.internal.change;
 
 import dev.slipway.core.internal.image.KafkaImage;
+import dev.slipway.core.internal.settings.Setting;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.core.internal.settings.Setting;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

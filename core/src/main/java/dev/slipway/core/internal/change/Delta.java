@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.change;
 
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.text.PrintableText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

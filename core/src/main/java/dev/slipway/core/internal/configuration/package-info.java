@@ -4,7 +4,16 @@
  *
  * <p>The settings of ZooKeeper and Kafka are in {@link dev.slipway.core.internal.settings}.
  */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.embedded.*", "dev.slipway.junit5.*", "dev.slipway.k3s.*", "dev.slipway.spring.*", "dev.slipway.testkit.*", "dev.slipway.verify.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {
+      "dev.slipway.embedded.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.k3s.*",
+      "dev.slipway.spring.*",
+      "dev.slipway.testkit.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.configuration;
 

@@ -1,20 +1,18 @@
 package dev.slipway.core.internal.copy;
 
 import dev.slipway.core.internal.builder.SpecAttribute;
-import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.text.ClassNames;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.SecuritySpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Derives the specifications before and after a migration to KRaft, and compares them.
- */
+/** Derives the specifications before and after a migration to KRaft, and compares them. */
 public final class MigrationCopies {
   private MigrationCopies() {}
 
@@ -41,8 +39,7 @@ public final class MigrationCopies {
         .quorum(controllers)
         .kafka(
             (KafkaSpec)
-                SpecAttribute.replaced(
-                    spec.kafka(), KafkaSpec.builder(), "settings", settings))
+                SpecAttribute.replaced(spec.kafka(), KafkaSpec.builder(), "settings", settings))
         .build();
   }
 
@@ -61,8 +58,7 @@ public final class MigrationCopies {
     return spec.toBuilder()
         .kafka(
             (KafkaSpec)
-                SpecAttribute.replaced(
-                    spec.kafka(), KafkaSpec.builder(), "settings", settings))
+                SpecAttribute.replaced(spec.kafka(), KafkaSpec.builder(), "settings", settings))
         .build();
   }
 

@@ -1,5 +1,7 @@
 /** Copies of specifications that their builders can't make. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.dsl.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.dsl.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
 @NullMarked
 package dev.slipway.core.internal.copy;
 

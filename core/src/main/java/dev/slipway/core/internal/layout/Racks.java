@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.layout;
 
 import dev.slipway.core.internal.text.ClassNames;
-import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.SpreadSpec;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 /** The requirements of the listeners of a specification. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
 @NullMarked
 package dev.slipway.core.internal.listener;
 

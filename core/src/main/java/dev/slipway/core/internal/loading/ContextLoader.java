@@ -3,9 +3,7 @@ package dev.slipway.core.internal.loading;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sets the context class loader of a thread for libraries that load classes by name.
- */
+/** Sets the context class loader of a thread for libraries that load classes by name. */
 public final class ContextLoader {
   private ContextLoader() {}
 

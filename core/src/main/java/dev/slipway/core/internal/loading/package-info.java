@@ -3,7 +3,17 @@
  * class loader of a thread has another copy of it or none. This happens in plug-ins, application
  * servers and test frameworks.
  */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.embedded.*", "dev.slipway.junit5.*", "dev.slipway.kubernetes.*", "dev.slipway.page.*", "dev.slipway.strimzi.*", "dev.slipway.testkit.*", "dev.slipway.verify.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {
+      "dev.slipway.embedded.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.page.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.testkit.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.loading;
 

@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.metric;
 
-import dev.slipway.core.internal.yaml.YamlEvents;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.yaml.YamlEvents;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package dev.slipway.core.internal.migration;
 
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.model.ZooKeeperSpec;

@@ -1,10 +1,9 @@
 package dev.slipway.core.internal.migration;
 
-import dev.slipway.core.migration.MetadataInventory;
-import java.util.Locale;
-import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.migration.MetadataInventory;
+import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.planning.internal.user.AclNames;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
@@ -12,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

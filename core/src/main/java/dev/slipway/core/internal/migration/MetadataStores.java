@@ -1,11 +1,11 @@
 package dev.slipway.core.internal.migration;
 
-import dev.slipway.core.migration.MetadataInventory;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.advice.Operation;
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.migration.KraftMetadata.State;
 import dev.slipway.core.internal.migration.StoreComparison.Difference;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;

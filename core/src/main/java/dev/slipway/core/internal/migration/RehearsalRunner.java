@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.migration;
 
-import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.internal.loading.ProviderSearch;
+import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.Problem;
 import java.util.List;

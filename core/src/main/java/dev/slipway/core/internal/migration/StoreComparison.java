@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.migration;
 
-import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.migration.MetadataInventory.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

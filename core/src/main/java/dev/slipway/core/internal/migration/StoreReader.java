@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.migration;
 
-import dev.slipway.core.migration.MetadataInventory;
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.migration.KraftMetadata.State;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;

@@ -1,16 +1,16 @@
 package dev.slipway.core.internal.migration;
 
-import dev.slipway.core.migration.MetadataInventory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.core.internal.layout.NodeLayout;
-import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.migration.MetadataInventory;
+import dev.slipway.core.migration.MetadataInventory.Kind;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.Problem;
 import java.util.ArrayList;

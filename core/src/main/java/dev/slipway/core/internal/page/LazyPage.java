@@ -1,14 +1,12 @@
 package dev.slipway.core.internal.page;
 
-import dev.slipway.core.target.Deployment;
-import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.ClusterPage;
+import dev.slipway.core.target.ClusterStatus;
+import dev.slipway.core.target.Deployment;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The page of one deployment, which is opened at its first use and closed with the deployment.
- */
+/** The page of one deployment, which is opened at its first use and closed with the deployment. */
 public final class LazyPage implements AutoCloseable {
   private @Nullable ClusterPage page;
   private boolean closed;

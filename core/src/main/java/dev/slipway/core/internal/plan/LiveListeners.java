@@ -21,7 +21,8 @@ public final class LiveListeners {
    */
   public static boolean canChange(ClusterPlan plan) {
     return (plan.voters().isEmpty()
-            || MigrationSpec.phaseOf(plan.spec()).equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
+            || MigrationSpec.phaseOf(plan.spec())
+                .equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
         && SecurityPlan.of(plan).isEmpty()
         && plan.spec().kafka().sasl().isEmpty()
         && plan.brokers().stream()

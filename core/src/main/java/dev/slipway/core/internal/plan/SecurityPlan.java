@@ -1,14 +1,14 @@
 package dev.slipway.core.internal.plan;
 
-import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.CompanionPlan;
-import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.CompanionPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The users of a secured cluster and the names of its files. It contains no credentials.

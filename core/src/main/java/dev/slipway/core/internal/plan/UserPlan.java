@@ -1,6 +1,5 @@
 package dev.slipway.core.internal.plan;
 
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.identity.Issuer;
 import dev.slipway.core.internal.text.Principals;
 import dev.slipway.core.model.Authentication;
@@ -8,6 +7,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,5 +1,16 @@
 /** The parts of a plan that only Slipway reads: protocols of listeners, users and ACLs. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.backup.*", "dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.junit5.*", "dev.slipway.kubernetes.*", "dev.slipway.monitoring.*", "dev.slipway.strimzi.*", "dev.slipway.verify.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {
+      "dev.slipway.backup.*",
+      "dev.slipway.bitnami.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.monitoring.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.plan;
 

@@ -1,16 +1,14 @@
 package dev.slipway.core.internal.restore;
 
-import dev.slipway.core.backup.Restore;
 import dev.slipway.core.backup.Backup;
+import dev.slipway.core.backup.Restore;
 import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.MissingProviderException;
 import java.util.Map;
 import java.util.ServiceLoader;
 
-/**
- * Makes and restores backups; found by {@link ServiceLoader}.
- */
+/** Makes and restores backups; found by {@link ServiceLoader}. */
 public interface BackupProvider {
   /**
    * Returns a backup of a running cluster. It isn't started yet.

@@ -1,5 +1,10 @@
-/** The provider of backups, and the interfaces by which a target locks a restore and admits its requests. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.backup.*", "dev.slipway.kubernetes.*", "dev.slipway.strimzi.*"})
+/**
+ * The provider of backups, and the interfaces by which a target locks a restore and admits its
+ * requests.
+ */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.backup.*", "dev.slipway.kubernetes.*", "dev.slipway.strimzi.*"})
 @NullMarked
 package dev.slipway.core.internal.restore;
 

@@ -1,6 +1,7 @@
 package dev.slipway.core.internal.sasl;
 
 import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.SaslMechanism;
@@ -9,7 +10,6 @@ import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.UserPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

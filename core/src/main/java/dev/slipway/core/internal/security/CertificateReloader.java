@@ -1,5 +1,7 @@
 package dev.slipway.core.internal.security;
 
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.trust.ListenerTrust;
@@ -7,8 +9,6 @@ import dev.slipway.core.internal.user.TrustStores;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;

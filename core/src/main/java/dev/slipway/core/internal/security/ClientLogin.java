@@ -1,15 +1,15 @@
 package dev.slipway.core.internal.security;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.access.PortAccess;
-import dev.slipway.core.internal.user.IssuerSettings;
-import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerPlan.Audience;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.user.IssuerSettings;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerPlan.Audience;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;

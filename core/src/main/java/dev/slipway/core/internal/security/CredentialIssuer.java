@@ -1,16 +1,16 @@
 package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.model.Authentication;
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.trust.CertificateAuthority;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.trust.CertificateAuthority;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;

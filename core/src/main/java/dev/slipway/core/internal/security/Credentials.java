@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.security;
 
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Pem;

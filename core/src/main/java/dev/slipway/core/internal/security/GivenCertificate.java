@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.security;
 
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -11,9 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds the known name that is most similar to an unknown one.
- */
+/** Finds the known name that is most similar to an unknown one. */
 public final class NameSuggestion {
   /** Matches the prefixes with which container images mark environment variables for settings. */
   private static final Pattern ORIGIN =

@@ -1,9 +1,6 @@
 package dev.slipway.core.internal.settings;
 
-
-/**
- * The type of a setting's value.
- */
+/** The type of a setting's value. */
 public enum SettingType {
   /** {@code true} or {@code false}, in any case. */
   BOOLEAN,

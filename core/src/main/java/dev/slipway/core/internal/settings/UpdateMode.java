@@ -1,9 +1,6 @@
 package dev.slipway.core.internal.settings;
 
-
-/**
- * The ways in which a new value of a setting takes effect.
- */
+/** The ways in which a new value of a setting takes effect. */
 public enum UpdateMode {
   /** The server has to be restarted. */
   READ_ONLY,

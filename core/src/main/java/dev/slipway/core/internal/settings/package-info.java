@@ -9,7 +9,15 @@
  *   <li>The <em>update mode</em> defines whether a running server accepts a new value.
  * </ul>
  */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*", "dev.slipway.strimzi.*", "dev.slipway.verify.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {
+      "dev.slipway.bitnami.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.settings;
 

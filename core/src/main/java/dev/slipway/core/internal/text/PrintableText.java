@@ -3,9 +3,7 @@ package dev.slipway.core.internal.text;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Formats texts for messages: on one line, with limited length and without secrets.
- */
+/** Formats texts for messages: on one line, with limited length and without secrets. */
 public final class PrintableText {
   private static final int MAX_LENGTH = 200;
 

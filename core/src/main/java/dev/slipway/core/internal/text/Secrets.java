@@ -3,9 +3,7 @@ package dev.slipway.core.internal.text;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Recognizes the settings that contain a secret, so that their values can be masked.
- */
+/** Recognizes the settings that contain a secret, so that their values can be masked. */
 public final class Secrets {
   /** The text that replaces a secret. */
   public static final String MASK = "(hidden)";

@@ -5,9 +5,7 @@ import dev.slipway.core.problem.MissingProviderException;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/**
- * Issues the certificates of a secured cluster. All texts are in the PEM format.
- */
+/** Issues the certificates of a secured cluster. All texts are in the PEM format. */
 public interface CertificateAuthority {
   /** Returns the certificate that clients and nodes have to trust. */
   String certificate();

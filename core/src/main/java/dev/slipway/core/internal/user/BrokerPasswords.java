@@ -1,11 +1,11 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.UserUpdate;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.user;
 
-import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.plan.NodeRole;
 import java.util.Optional;
 
 /** Names the Secrets that Slipway creates for a secured cluster on Kubernetes. */

@@ -1,12 +1,12 @@
 package dev.slipway.core.internal.user;
 
 import dev.slipway.core.internal.identity.Issuer;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.text.Principals;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;

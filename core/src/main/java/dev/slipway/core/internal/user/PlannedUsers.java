@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.user;
 
 import dev.slipway.core.internal.plan.AclPlan;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.plan.ClusterPlan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

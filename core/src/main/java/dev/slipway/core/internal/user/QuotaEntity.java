@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.user;
 
-import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.model.QuotaSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

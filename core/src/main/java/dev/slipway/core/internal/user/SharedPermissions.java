@@ -1,12 +1,12 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.internal.plan.AclPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

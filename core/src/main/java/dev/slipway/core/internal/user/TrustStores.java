@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.user;
 
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.plan.ListenerPlan;
 
 /** Names the files with the CAs that listeners trust for their clients or identity providers. */
 public final class TrustStores {

@@ -1,7 +1,7 @@
 package dev.slipway.mesh.osm.internal;
 
-import dev.slipway.mesh.osm.OpenServiceMesh;
 import dev.slipway.core.model.SpecKind;
+import dev.slipway.mesh.osm.OpenServiceMesh;
 
 /**
  * Registers the JSON name of {@link OpenServiceMesh}. Loaded by {@link java.util.ServiceLoader}.

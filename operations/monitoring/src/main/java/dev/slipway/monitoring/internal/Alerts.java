@@ -1,5 +1,6 @@
 package dev.slipway.monitoring.internal;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -7,7 +8,6 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.time.Duration;
 import java.util.ArrayList;

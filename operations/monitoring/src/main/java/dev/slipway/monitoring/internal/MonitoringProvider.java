@@ -1,6 +1,8 @@
 package dev.slipway.monitoring.internal;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PrometheusSpec;
@@ -9,10 +11,8 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.kubernetes.spi.CompanionProgram;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.MonitoringRenderer;

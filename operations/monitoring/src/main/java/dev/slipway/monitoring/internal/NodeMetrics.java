@@ -1,9 +1,9 @@
 package dev.slipway.monitoring.internal;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.RenderContext;

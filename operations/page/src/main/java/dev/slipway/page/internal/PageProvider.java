@@ -5,9 +5,7 @@ import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
 import java.util.function.Supplier;
 
-/**
- * Serves the pages of clusters with the HTTP server of the JDK.
- */
+/** Serves the pages of clusters with the HTTP server of the JDK. */
 public final class PageProvider implements ClusterPage.Provider {
 
   /** Creates a provider; called by {@link java.util.ServiceLoader}. */

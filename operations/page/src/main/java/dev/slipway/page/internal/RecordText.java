@@ -1,7 +1,7 @@
 package dev.slipway.page.internal;
 
-import dev.slipway.core.internal.page.RecordDecoder;
 import dev.slipway.core.internal.loading.ProviderSearch;
+import dev.slipway.core.internal.page.RecordDecoder;
 import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.target.Deployment;
 import java.math.BigInteger;

@@ -2,8 +2,8 @@ package dev.slipway.page.internal;
 
 import dev.slipway.core.internal.page.PageSource;
 import dev.slipway.core.internal.text.BrokerSubject;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;

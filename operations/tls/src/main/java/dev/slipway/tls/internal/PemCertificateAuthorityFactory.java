@@ -10,9 +10,7 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.util.io.pem.PemObject;
 
-/**
- * Creates certificate authorities with keys of their own.
- */
+/** Creates certificate authorities with keys of their own. */
 public final class PemCertificateAuthorityFactory implements CertificateAuthority.Factory {
   /** Creates a factory; called by {@link java.util.ServiceLoader}. */
   public PemCertificateAuthorityFactory() {}

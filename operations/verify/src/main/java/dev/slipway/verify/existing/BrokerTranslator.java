@@ -1,6 +1,8 @@
 package dev.slipway.verify.existing;
 
 import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.internal.version.KafkaRelease;
 import dev.slipway.core.model.CombinedKraft;
@@ -8,10 +10,8 @@ import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
 import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.existing.Omissions;

@@ -1,9 +1,9 @@
 package dev.slipway.verify.existing;
 
-import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;

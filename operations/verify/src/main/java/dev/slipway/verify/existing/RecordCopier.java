@@ -1,7 +1,7 @@
 package dev.slipway.verify.existing;
 
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;

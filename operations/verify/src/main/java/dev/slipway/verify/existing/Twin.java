@@ -1,13 +1,13 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.configuration.Configuration;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.version.KafkaJars;
 import dev.slipway.core.internal.version.ServerArtifacts;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.json.SpecJson;
-import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.target.Deployment;

@@ -1,6 +1,9 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.Quantities;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
@@ -16,17 +19,14 @@ import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.ResourcesSpec;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.SettingImpacts;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
 package dev.slipway.verify.existing;
 
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.OriginSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package dev.slipway.verify.existing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.AclSpec;
@@ -12,7 +13,6 @@ import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Severity;

@@ -1,12 +1,12 @@
 package dev.slipway.k3s.internal;
 
-import dev.slipway.k3s.K3sTarget;
 import dev.slipway.core.internal.configuration.Configuration;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
+import dev.slipway.k3s.K3sTarget;
 import dev.slipway.kubernetes.internal.provider.KubernetesTestTargets;
 import java.util.ServiceLoader;
 

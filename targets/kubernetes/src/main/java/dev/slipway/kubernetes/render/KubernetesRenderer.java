@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.render;
 
-import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.spi;
 
-import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.problem.Severity;
 
 /**

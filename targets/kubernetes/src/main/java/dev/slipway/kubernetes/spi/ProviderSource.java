@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.spi;
 
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.internal.loading.ContextLoader;
 import dev.slipway.core.internal.loading.ProviderSearch;
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.SpecKind;

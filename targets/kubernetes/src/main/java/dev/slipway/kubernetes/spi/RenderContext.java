@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.spi;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -8,6 +7,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

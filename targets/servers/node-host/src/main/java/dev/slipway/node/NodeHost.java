@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 
-/**
- * The main class of a child JVM, which executes the commands of its parent.
- */
+/** The main class of a child JVM, which executes the commands of its parent. */
 final class NodeHost {
 
   /** The beginning of the name of each thread that executes a request. */

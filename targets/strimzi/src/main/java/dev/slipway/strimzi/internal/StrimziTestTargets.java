@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal;
 
-import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.loading.ContextLoader;
+import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;

@@ -23,8 +23,7 @@ final class BreakingChanges {
   private static final String IMPLEMENTED_BY_SLIPWAY = "dev\\.slipway\\.(dsl\\..*|.*\\$Builder)";
 
   private static final Set<String> RESTRICTIONS = Set.of("abstract", "final", "sealed");
-  private static final Set<String> CONNECTIVES =
-      Set.of("", "extends", "implements", "deprecated");
+  private static final Set<String> CONNECTIVES = Set.of("", "extends", "implements", "deprecated");
 
   private final Map<String, Type> released;
   private final Map<String, Type> present;

@@ -1,6 +1,5 @@
 package dev.slipway.it.arch;
 
-import org.apiguardian.api.API;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /** The architecture rules. {@link ArchitectureTest} has a violation of each. */

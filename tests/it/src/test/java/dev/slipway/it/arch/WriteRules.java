@@ -175,7 +175,8 @@ final class WriteRules {
       noClasses()
           .that(
               not(Rules.within(
-                      BASE + "core.internal.migration.ZnodeWriter", BASE + "core.probe.ZooKeeperClient"))
+                      BASE + "core.internal.migration.ZnodeWriter",
+                      BASE + "core.probe.ZooKeeperClient"))
                   .as("are not ZnodeWriter"))
           .should()
           .accessTargetWhere(

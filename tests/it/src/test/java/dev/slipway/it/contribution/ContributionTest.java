@@ -1,6 +1,5 @@
 package dev.slipway.it.contribution;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.mesh.istio.Istio.istio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +13,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.it.plan.StoredStateCheck;
 import dev.slipway.it.plan.ThreeKubernetesNodes;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
@@ -150,7 +150,9 @@ class ContributionTest {
         .objects(StatefulSet.class)
         .map(set -> set.getSpec().getTemplate().getMetadata().getAnnotations())
         .flatMap(annotations ->
-            Stream.of(annotations.get(InternalLabels.CONFIG_HASH), annotations.get(InternalLabels.NODE_HASHES)))
+            Stream.of(
+                annotations.get(InternalLabels.CONFIG_HASH),
+                annotations.get(InternalLabels.NODE_HASHES)))
         .toList();
   }
 

@@ -1,13 +1,13 @@
 package dev.slipway.it.embedded;
 
-import dev.slipway.core.target.TestTargetProvider;
-import java.util.ServiceLoader;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
+import dev.slipway.core.target.TestTargetProvider;
 import dev.slipway.embedded.EmbeddedDeployment;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /** A test run that deploys embedded clusters as the fixtures do. */
 record FixtureRun(Map<?, ?> settings) implements TestRun {

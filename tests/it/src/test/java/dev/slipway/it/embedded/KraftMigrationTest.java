@@ -1,6 +1,5 @@
 package dev.slipway.it.embedded;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.it.embedded.MigratedClusters.assertElectsLeaders;
 import static dev.slipway.it.embedded.MigratedClusters.assertFilled;
@@ -11,9 +10,10 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.migration.MetadataStores;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.migration.MetadataInventory.Kind;
-import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.internal.migration.MetadataStores;
+import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;

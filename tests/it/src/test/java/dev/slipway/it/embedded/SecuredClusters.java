@@ -1,11 +1,12 @@
 package dev.slipway.it.embedded;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
@@ -13,7 +14,6 @@ import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.SecurityRequests;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.testing.Permissions;

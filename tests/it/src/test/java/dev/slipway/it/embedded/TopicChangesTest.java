@@ -1,6 +1,5 @@
 package dev.slipway.it.embedded;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.TopicPlan;

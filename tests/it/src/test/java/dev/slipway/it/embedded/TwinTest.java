@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.target.Deployment;

@@ -1,10 +1,10 @@
 package dev.slipway.it.embedded;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;

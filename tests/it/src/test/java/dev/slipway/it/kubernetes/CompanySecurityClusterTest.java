@@ -7,11 +7,11 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.internal.trust.SubjectIssuer;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.probe.Pem;
-import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.it.embedded.IdentityProvider;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;

@@ -1,6 +1,5 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.core.internal.plan.LiveListeners;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.clusterIpPerBroker;
 import static dev.slipway.exposure.Exposures.hostPort;
@@ -10,6 +9,7 @@ import static dev.slipway.exposure.Exposures.portForward;
 import static dev.slipway.exposure.Exposures.sharedNodePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.plan.BrokerPlan;

@@ -1,6 +1,5 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.internal.layout.NodeStorage.ephemeralByDefault;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.serviceAccount;
@@ -15,6 +14,7 @@ import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.testing.Repeat;

@@ -1,12 +1,12 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static dev.slipway.it.embedded.SecuredClusters.CHECKOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.it.embedded.SecuredClusters;

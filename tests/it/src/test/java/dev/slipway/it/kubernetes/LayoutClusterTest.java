@@ -1,6 +1,5 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.internal.layout.NodeStorage.ephemeralByDefault;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
@@ -16,6 +15,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.it.plan.Layouts;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestGroup;

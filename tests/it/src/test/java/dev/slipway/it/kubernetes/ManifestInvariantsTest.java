@@ -1,6 +1,5 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.ServedKind;
@@ -13,8 +12,9 @@ import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.it.plan.StoredStateCheck;
 import dev.slipway.kubernetes.internal.image.DataLayout;
-import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.LightKinds;
+import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.mesh.RenderedWorkload;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -224,7 +224,12 @@ class ManifestInvariantsTest {
                     manifestCase
                         .plan()
                         .clusterId()
-                        .map(id -> Map.of(InternalLabels.CLUSTER_ID, id, InternalLabels.QUORUM, InternalLabels.DYNAMIC))
+                        .map(id ->
+                            Map.of(
+                                InternalLabels.CLUSTER_ID,
+                                id,
+                                InternalLabels.QUORUM,
+                                InternalLabels.DYNAMIC))
                         .orElse(Map.of()));
           }
         });

@@ -1,8 +1,8 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.Endpoint;

@@ -5,11 +5,11 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.mesh.istio.Istio.istio;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ServiceAccount;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.it.embedded.IdentityProvider;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Permissions;

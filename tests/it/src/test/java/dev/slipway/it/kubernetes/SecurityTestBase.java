@@ -6,14 +6,14 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.security.Credentials;
+import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.junit5.change.Ledger;

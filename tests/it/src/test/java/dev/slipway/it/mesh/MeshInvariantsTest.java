@@ -1,6 +1,5 @@
 package dev.slipway.it.mesh;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.externalNames;
 import static dev.slipway.mesh.istio.Istio.istio;
@@ -20,8 +19,9 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.it.mesh.PolicyEvaluator.Caller;
 import dev.slipway.it.plan.StoredStateCheck;
-import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.LightKinds;
+import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;

@@ -4,6 +4,8 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.Authentication;
@@ -13,8 +15,6 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;

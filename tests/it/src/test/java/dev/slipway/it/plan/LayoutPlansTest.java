@@ -1,6 +1,5 @@
 package dev.slipway.it.plan;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
@@ -21,6 +20,7 @@ import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.it.embedded.SecuredClusters;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.ServerVersion;

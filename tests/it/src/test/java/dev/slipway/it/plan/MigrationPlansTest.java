@@ -8,13 +8,13 @@ import static dev.slipway.mesh.istio.Istio.istio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.json.SpecJson;
-import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.model.NamespacesSpec;

@@ -1,6 +1,5 @@
 package dev.slipway.it.released;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,8 +15,9 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedCluster;
-import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
+import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.StrimziTarget;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.StrimziDefinitions;

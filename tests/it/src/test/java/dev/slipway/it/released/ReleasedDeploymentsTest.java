@@ -1,26 +1,26 @@
 package dev.slipway.it.released;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.security.Credentials;
+import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.credential.AcceptedPasswords;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
-import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

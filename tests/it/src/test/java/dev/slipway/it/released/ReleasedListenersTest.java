@@ -3,9 +3,9 @@ package dev.slipway.it.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.KubernetesResources;
 import dev.slipway.strimzi.StrimziDescription;

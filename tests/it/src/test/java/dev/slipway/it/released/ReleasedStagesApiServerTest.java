@@ -1,6 +1,5 @@
 package dev.slipway.it.released;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -8,6 +7,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -112,7 +112,11 @@ class ReleasedStagesApiServerTest {
 
   private static Set<String> hashes(Stream<StatefulSet> sets) {
     return sets.map(set ->
-            set.getSpec().getTemplate().getMetadata().getAnnotations().get(InternalLabels.NODE_HASHES))
+            set.getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getAnnotations()
+                .get(InternalLabels.NODE_HASHES))
         .collect(Collectors.toSet());
   }
 

@@ -2,12 +2,12 @@ package dev.slipway.it.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.verify.existing.Twin;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesTarget;

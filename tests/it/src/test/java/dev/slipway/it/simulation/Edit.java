@@ -2,9 +2,9 @@ package dev.slipway.it.simulation;
 
 import static dev.slipway.dsl.Slipway.cluster;
 
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.TopicSpec;

@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.core.model.ClusterSpec;
@@ -9,6 +8,7 @@ import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.dsl.VariedSentence;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -73,7 +73,9 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
     for (HasMetadata object : new Caller(simulation).target.manifests(spec).objects()) {
       if (object instanceof StatefulSet set) {
         ObjectMeta claims = set.getSpec().getVolumeClaimTemplates().get(0).getMetadata();
-        id = id.or(() -> Optional.ofNullable(claims.getAnnotations().get(InternalLabels.CLUSTER_ID)));
+        id =
+            id.or(
+                () -> Optional.ofNullable(claims.getAnnotations().get(InternalLabels.CLUSTER_ID)));
         removeOwnKeys(claims);
         removeOwnKeys(set.getSpec().getTemplate().getMetadata());
         set.getSpec().getTemplate().getSpec().getVolumes().stream()

@@ -5,9 +5,9 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;

@@ -1,7 +1,7 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import java.io.ByteArrayInputStream;

@@ -4,10 +4,10 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.internal.restore.ExtendedRestore;
 import dev.slipway.core.internal.restore.RestoreAdmission;
 import dev.slipway.core.model.ClusterSpec;

@@ -1,12 +1,12 @@
 package dev.slipway.core.planning.internal.address;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.planning.internal.address.AddressScheme.ServerPort;
 import dev.slipway.core.planning.internal.input.PlanningContext;

@@ -1,7 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.planning.internal.address.ListenerPlanner;

@@ -2,10 +2,10 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.credential.CipherSuites;
-import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

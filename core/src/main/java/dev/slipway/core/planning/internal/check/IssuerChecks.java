@@ -2,10 +2,10 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;

@@ -2,12 +2,12 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshRules.Outsiders;
 import dev.slipway.core.model.MeshSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;

@@ -1,13 +1,13 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.MigrationSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

@@ -1,23 +1,23 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.metric.ExporterRules;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.BooleanWords;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SaslSpec;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

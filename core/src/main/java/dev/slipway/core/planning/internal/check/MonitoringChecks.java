@@ -1,7 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.metric.ExporterRules;
 import dev.slipway.core.internal.text.Quantities;

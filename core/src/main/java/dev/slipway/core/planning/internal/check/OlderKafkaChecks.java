@@ -2,9 +2,9 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.version.KafkaRelease;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;

@@ -1,10 +1,10 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.VariableSpec;

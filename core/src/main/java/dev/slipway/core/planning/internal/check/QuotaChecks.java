@@ -1,9 +1,9 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.TextSyntax;
 import dev.slipway.core.problem.ProblemCode;

@@ -2,13 +2,13 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.sasl.SaslUsers;
-import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
-import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;

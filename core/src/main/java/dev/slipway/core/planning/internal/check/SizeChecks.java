@@ -1,11 +1,11 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PlacementSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.PlanningContext;

@@ -1,8 +1,8 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.HostSource;

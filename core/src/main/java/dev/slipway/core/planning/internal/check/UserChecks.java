@@ -1,16 +1,16 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.internal.user.SharedPermissions;
-import dev.slipway.core.model.AclSpec;
-import dev.slipway.core.model.Authentication;
-import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.internal.plan.AclPlan;
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.model.AclSpec;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.SecurityStage;

@@ -1,8 +1,9 @@
 package dev.slipway.core.planning.internal.input;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.user.ProviderTokens;
 import dev.slipway.core.internal.version.Version;
@@ -14,7 +15,6 @@ import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

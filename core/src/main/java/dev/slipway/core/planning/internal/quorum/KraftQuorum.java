@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.quorum;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.PortSpec.Use;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.TrafficEdge.Reason;
 import dev.slipway.core.plan.VoterPlan;

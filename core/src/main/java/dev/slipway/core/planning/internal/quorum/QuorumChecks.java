@@ -1,12 +1,12 @@
 package dev.slipway.core.planning.internal.quorum;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NodeSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.ConnectString;
 import dev.slipway.core.planning.internal.input.ProblemList;

@@ -1,8 +1,8 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.PlannedSetting.Origin;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

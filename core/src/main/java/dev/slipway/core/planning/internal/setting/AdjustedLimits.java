@@ -1,9 +1,9 @@
 package dev.slipway.core.planning.internal.setting;
 
-import dev.slipway.core.plan.PlannedSetting;
-import dev.slipway.core.plan.PlannedSetting.Origin;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.plan.PlannedSetting;
+import dev.slipway.core.plan.PlannedSetting.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

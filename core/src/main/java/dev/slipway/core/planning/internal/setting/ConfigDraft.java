@@ -1,8 +1,8 @@
 package dev.slipway.core.planning.internal.setting;
 
-import dev.slipway.core.plan.PlannedSetting;
-import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.ConfigFile;
+import dev.slipway.core.plan.NodeConfig;
+import dev.slipway.core.plan.PlannedSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,8 @@
 package dev.slipway.core.planning.internal.setting;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.model.SaslMechanism;
@@ -9,7 +10,6 @@ import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.SecurityStage;
 import java.util.HashMap;

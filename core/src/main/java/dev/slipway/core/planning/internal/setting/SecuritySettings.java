@@ -1,10 +1,13 @@
 package dev.slipway.core.planning.internal.setting;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
+import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.internal.user.IssuerSettings;
@@ -15,9 +18,6 @@ import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.SecurityStage;

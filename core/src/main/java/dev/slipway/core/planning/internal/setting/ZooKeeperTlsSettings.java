@@ -1,9 +1,9 @@
 package dev.slipway.core.planning.internal.setting;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.SecurityStage;

@@ -2,8 +2,8 @@ package dev.slipway.core.planning.internal.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.model.KafkaSpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

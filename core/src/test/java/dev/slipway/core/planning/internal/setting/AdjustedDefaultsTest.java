@@ -5,11 +5,11 @@ import static dev.slipway.core.planning.Samples.kafka;
 import static dev.slipway.core.planning.Samples.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,11 +1,11 @@
 package dev.slipway.core.planning.internal.setting;
 
-import dev.slipway.core.plan.PlannedSetting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.planning.internal.setting.ConfigDraft.Awaited;
+import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.PlannedSetting.Origin;
+import dev.slipway.core.planning.internal.setting.ConfigDraft.Awaited;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.write.ExtendedAdmin;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;

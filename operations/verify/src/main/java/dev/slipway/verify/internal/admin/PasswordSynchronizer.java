@@ -2,14 +2,14 @@ package dev.slipway.verify.internal.admin;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.ScopedUsers;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;

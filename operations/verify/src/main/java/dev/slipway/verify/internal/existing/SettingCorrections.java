@@ -1,14 +1,14 @@
 package dev.slipway.verify.internal.existing;
 
+import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.slipway.verify.internal.request;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.internal.write.KafkaWrite;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.slipway.verify.internal.source;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ExposureSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

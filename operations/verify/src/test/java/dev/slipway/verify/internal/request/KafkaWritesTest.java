@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.internal.write.KafkaWrite;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

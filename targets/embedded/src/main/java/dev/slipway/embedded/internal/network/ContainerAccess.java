@@ -1,8 +1,8 @@
 package dev.slipway.embedded.internal.network;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.model.ClusterSpec;
 import java.net.InetAddress;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.slipway.embedded.internal.port;
 
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;

@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ApiServerError;

@@ -1,6 +1,9 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.migration.MetadataStores;
+import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
@@ -8,13 +11,10 @@ import dev.slipway.core.internal.protocol.NodeSetting;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
-import dev.slipway.core.internal.migration.MetadataStores;
-import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.BrokerQuestion;

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.access;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
@@ -8,13 +7,14 @@ import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.Plaintext.Met;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.render.StrangerPod;
+import dev.slipway.kubernetes.internal.render.StrangerPod.Target;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.render.StrangerPod;
-import dev.slipway.kubernetes.internal.render.StrangerPod.Target;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.advice;
 
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeSelection;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;

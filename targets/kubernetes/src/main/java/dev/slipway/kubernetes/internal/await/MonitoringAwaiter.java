@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.await;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;

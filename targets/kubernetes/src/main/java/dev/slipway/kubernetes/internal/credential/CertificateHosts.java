@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.layout.NodeSelection;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.plan.AddressSource;
@@ -9,7 +10,6 @@ import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodeList;

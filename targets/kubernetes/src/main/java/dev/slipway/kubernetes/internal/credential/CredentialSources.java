@@ -1,18 +1,18 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.credential.CipherSuites;
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.problem.ApplyException;
-import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.problem.Problem;
 import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.GivenCertificate;
 import dev.slipway.core.internal.trust.CertificateAuthority;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;

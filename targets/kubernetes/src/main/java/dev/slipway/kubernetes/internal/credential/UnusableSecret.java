@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.credential;
 
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.detail;
 
-import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.Secrets;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.difference;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
@@ -271,7 +271,8 @@ public final class OutdatedPods {
 
   private static boolean defaultReplicasChanged(
       @Nullable Map<String, String> had, Map<String, String> wanted) {
-    return had != null && !Objects.equals(had.get(InternalLabels.COPIES), wanted.get(InternalLabels.COPIES));
+    return had != null
+        && !Objects.equals(had.get(InternalLabels.COPIES), wanted.get(InternalLabels.COPIES));
   }
 
   private static Set<String> dynamicSettings(@Nullable Map<String, String> annotations) {
@@ -280,7 +281,8 @@ public final class OutdatedPods {
   }
 
   private static String entry(String node, @Nullable Map<String, String> annotations) {
-    String all = annotations == null ? "" : annotations.getOrDefault(InternalLabels.NODE_HASHES, "");
+    String all =
+        annotations == null ? "" : annotations.getOrDefault(InternalLabels.NODE_HASHES, "");
     for (String entry : all.split(" ", -1)) {
       if (entry.startsWith(node + "=")) {
         return entry;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.difference;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.plan.EntrancePlan;

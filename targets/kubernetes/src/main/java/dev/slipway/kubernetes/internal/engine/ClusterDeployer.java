@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;

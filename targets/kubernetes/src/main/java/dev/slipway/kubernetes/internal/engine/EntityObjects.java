@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.finding.Findings;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.ExistingZooKeeper;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;

@@ -1,5 +1,8 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -8,9 +11,6 @@ import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.Entities;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.finding.Findings;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;

@@ -2,11 +2,11 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeStorage;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;

@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.internal.security.Credentials;
+import dev.slipway.core.probe.Pem;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
 import dev.slipway.kubernetes.internal.stream.TlsStream;
 import io.fabric8.kubernetes.client.KubernetesClientException;

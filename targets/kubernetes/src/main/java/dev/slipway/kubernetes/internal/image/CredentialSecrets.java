@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.user.CredentialNames;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.Decoration;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.image;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.image;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.VersionedSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -70,7 +70,8 @@ public final class ImageRegistry {
   }
 
   private static Optional<String> hash(PodTemplateSpec template) {
-    return Optional.ofNullable(template.getMetadata().getAnnotations().get(InternalLabels.CONFIG_HASH));
+    return Optional.ofNullable(
+        template.getMetadata().getAnnotations().get(InternalLabels.CONFIG_HASH));
   }
 
   /** Returns the pod template of a StatefulSet or a Deployment. */

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.internal.user.ProviderTokens;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

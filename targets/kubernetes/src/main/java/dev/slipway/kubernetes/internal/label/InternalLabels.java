@@ -19,15 +19,15 @@ public final class InternalLabels {
 
   /**
    * The label of the pod that tests ports from outside the mesh, with the name of the tested
-   * cluster. Such a pod has no label {@code Labels.CLUSTER}, because it is not a node and must not match
-   * a selector of nodes.
+   * cluster. Such a pod has no label {@code Labels.CLUSTER}, because it is not a node and must not
+   * match a selector of nodes.
    */
   public static final String STRANGER_TO = "slipway.dev/stranger-to";
 
   /**
    * The label of a Service in a namespace of clients, with the name of the cluster that it leads
-   * to. Such a Service has no label {@code Labels.CLUSTER}, so that a cluster of the same name in that
-   * namespace does not treat it as its own.
+   * to. Such a Service has no label {@code Labels.CLUSTER}, so that a cluster of the same name in
+   * that namespace does not treat it as its own.
    */
   public static final String ALIAS_OF = "slipway.dev/alias-of";
 

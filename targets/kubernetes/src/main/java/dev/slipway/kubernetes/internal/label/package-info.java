@@ -1,5 +1,7 @@
 /** The labels and annotations that are no part of the API. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.bitnami.*", "dev.slipway.strimzi.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.bitnami.*", "dev.slipway.strimzi.*"})
 @NullMarked
 package dev.slipway.kubernetes.internal.label;
 

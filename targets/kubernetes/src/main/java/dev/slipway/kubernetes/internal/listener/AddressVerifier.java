@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.listener;
 
-import dev.slipway.core.internal.plan.LiveListeners;
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.access.PortAccess;
+import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.BrokerPlan;

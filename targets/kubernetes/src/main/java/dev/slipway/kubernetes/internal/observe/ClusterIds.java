@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.observe;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.layout.ClusterId;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

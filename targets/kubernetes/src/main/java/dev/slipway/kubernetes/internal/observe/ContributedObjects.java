@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.observe;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.Visible;
@@ -93,6 +93,7 @@ public final class ContributedObjects {
   /** Users write Ingresses and NetworkPolicies too, and may give them the label of the cluster. */
   private static boolean isRendered(HasMetadata object) {
     return !object.getApiVersion().startsWith("networking.k8s.io/")
-        || InternalLabels.SLIPWAY.equals(object.getMetadata().getLabels().get(InternalLabels.MANAGED_BY));
+        || InternalLabels.SLIPWAY.equals(
+            object.getMetadata().getLabels().get(InternalLabels.MANAGED_BY));
   }
 }

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.internal.render.AliasTrace;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.StateCodec;
-import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
-import dev.slipway.kubernetes.internal.render.AliasTrace;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

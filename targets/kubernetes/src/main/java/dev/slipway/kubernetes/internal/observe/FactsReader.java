@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;

@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.metric.ExporterRules;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.patch;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.flipkart.zjsonpatch.JsonPatch;
 import com.flipkart.zjsonpatch.JsonPatchApplicationException;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PatchOperation.Op;
-import dev.slipway.core.internal.text.PrintableText;
 
 /**
  * Applies an operation of a JSON Patch to the tree of an object.

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.ClusterState;

@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.planning;
 
-import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PatchSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.observe.AssumedFacts;
-import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.render.ManifestRenderer;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,7 +51,10 @@ final class MigrationPatches {
 
   private static List<HasMetadata> render(ClusterSpec spec, TargetContext target) {
     return ManifestRenderer.render(
-            Planner.adopt(spec, AssumedFacts.of(spec)), target.version(), target.providers(), Patches.none())
+            Planner.adopt(spec, AssumedFacts.of(spec)),
+            target.version(),
+            target.providers(),
+            Patches.none())
         .objects();
   }
 

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.planning;
 
-import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.migration.KraftMigration;
-import dev.slipway.core.migration.Rehearsal;
+import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.internal.migration.ZooKeeperMetadata;
+import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;

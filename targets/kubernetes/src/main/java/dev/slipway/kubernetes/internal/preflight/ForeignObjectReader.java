@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.preflight;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.DataGuard;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;

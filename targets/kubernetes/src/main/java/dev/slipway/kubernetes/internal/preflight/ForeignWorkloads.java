@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.preflight;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.change.Reason;
@@ -11,6 +10,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;

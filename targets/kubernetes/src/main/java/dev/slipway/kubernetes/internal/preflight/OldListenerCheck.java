@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.preflight;
 
-import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.ApplyException;

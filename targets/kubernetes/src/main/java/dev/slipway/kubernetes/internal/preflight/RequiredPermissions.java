@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.preflight;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.image.RackLookup;

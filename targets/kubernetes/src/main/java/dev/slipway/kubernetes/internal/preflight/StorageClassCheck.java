@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.preflight;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProblemCode;

@@ -1,15 +1,15 @@
 package dev.slipway.kubernetes.internal.preflight;
 
 import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.settings.Setting;
+import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.Finding;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.version.KafkaDefect;
 import dev.slipway.core.internal.version.StoredSettings;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.settings.Setting;
-import dev.slipway.core.internal.settings.SettingsCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

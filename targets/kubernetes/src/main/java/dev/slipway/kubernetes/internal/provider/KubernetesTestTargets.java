@@ -1,18 +1,17 @@
 package dev.slipway.kubernetes.internal.provider;
 
-import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.core.internal.loading.ContextLoader;
 import dev.slipway.core.target.Target;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.internal.library.Fabric8Versions;
 import dev.slipway.kubernetes.internal.testrun.NamespacedTestTarget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.ServiceLoader;
-import org.apiguardian.api.API;
 
 /**
  * Launches the clusters of tests in the Kubernetes cluster of the kubeconfig. The name of this

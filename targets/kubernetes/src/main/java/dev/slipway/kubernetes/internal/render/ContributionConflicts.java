@@ -1,15 +1,15 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.image.ImageEntrypoint;
 import dev.slipway.kubernetes.internal.image.Workload;
-import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.mesh.RenderedObjects;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.Contributions.Part;
 import dev.slipway.kubernetes.internal.render.FieldConflicts.Claim;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.mesh.RenderedObjects;
 import dev.slipway.kubernetes.spi.ContributionException;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.WorkloadContribution;

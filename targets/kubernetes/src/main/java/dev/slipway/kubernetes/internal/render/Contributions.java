@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.render;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.RemoteJmx;
 import dev.slipway.kubernetes.internal.image.SaslSecret;

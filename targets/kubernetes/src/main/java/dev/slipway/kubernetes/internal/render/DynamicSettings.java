@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.settings.UpdateMode;
+import dev.slipway.core.plan.ClusterPlan;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The kinds of objects that are removed from a cluster when it does not need them. They can be

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.render;
 
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.MeshPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;

@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The ConfigMap that stores the state of a cluster: its specification, with references instead of

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
-import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.FieldConflicts.Claim;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.internal.render.FieldConflicts.Claim;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.WorkloadContribution;

@@ -4,9 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Optional;
 
-/**
- * Reads the objects that contain the secrets of a cluster, as far as the account may read them.
- */
+/** Reads the objects that contain the secrets of a cluster, as far as the account may read them. */
 public interface SecretSource {
   /** Returns a Secret; empty if it does not exist or may not be read. */
   Optional<Secret> secret(String namespace, String name);

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.PatchOperation;
 import dev.slipway.core.model.PatchSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * A pod that tests the mesh from outside. It runs beside the brokers but is not part of their mesh,

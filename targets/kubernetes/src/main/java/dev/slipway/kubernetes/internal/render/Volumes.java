@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
@@ -9,6 +8,7 @@ import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.DataLayout;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.RenderContext;

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.restart;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
@@ -10,6 +9,7 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
@@ -68,7 +68,8 @@ public record RollbackRestart(
     return workload.nodes().stream()
         .filter(node ->
             Optional.ofNullable(pod(workload, node.name()).get())
-                .filter(pod -> pod.getMetadata().getAnnotations().containsKey(InternalLabels.NODE_HASHES))
+                .filter(pod ->
+                    pod.getMetadata().getAnnotations().containsKey(InternalLabels.NODE_HASHES))
                 .isPresent())
         .toList();
   }

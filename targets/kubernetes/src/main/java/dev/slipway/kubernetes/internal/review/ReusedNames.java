@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.review;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.Authentication;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;

@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.risk;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.user.PlannedUsers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

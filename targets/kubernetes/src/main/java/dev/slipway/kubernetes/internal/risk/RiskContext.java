@@ -4,9 +4,9 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
+import dev.slipway.core.plan.ClusterPlan;
 import java.util.Map;
 import java.util.Optional;
 

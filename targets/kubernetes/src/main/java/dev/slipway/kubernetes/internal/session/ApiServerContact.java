@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;

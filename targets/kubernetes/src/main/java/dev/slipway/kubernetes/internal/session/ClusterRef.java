@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.advice.Operation;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.StateCodec;
-import dev.slipway.kubernetes.internal.render.OwnerObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
-import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -76,7 +76,10 @@ public interface NodeRequests extends BrokerSecurity.Source {
   /** Returns the metadata in ZooKeeper and in the controllers of a migration's plan. */
   Stores stores(ClusterPlan plan, Duration limit, boolean discardsDifferences);
 
-  /** The methods of {@link dev.slipway.core.internal.migration.MetadataStores} that a deployment calls. */
+  /**
+   * The methods of {@link dev.slipway.core.internal.migration.MetadataStores} that a deployment
+   * calls.
+   */
   interface Stores {
     ZooKeeperMetadata zookeeper();
 

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.session;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.state;
 
+import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.ProviderTokens;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;

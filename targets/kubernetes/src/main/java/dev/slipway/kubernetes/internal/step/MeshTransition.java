@@ -5,9 +5,9 @@ import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.MeshMigration;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.MeshReport;
-import dev.slipway.kubernetes.internal.render.SecretSource;
 import java.util.stream.Stream;
 
 /**

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.access.OpenLoadBalancers;
 import dev.slipway.core.internal.finding.Findings;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.Applier;

@@ -2,13 +2,13 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.user.BrokerPasswords;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;

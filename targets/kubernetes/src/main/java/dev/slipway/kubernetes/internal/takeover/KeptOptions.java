@@ -1,10 +1,11 @@
 package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.text.Finding;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;
@@ -12,7 +13,6 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.NodeSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;

@@ -1,10 +1,9 @@
 package dev.slipway.kubernetes.internal.takeover;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
@@ -18,6 +17,7 @@ import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.RetryLoop;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.preflight.KafkaUpgrade;

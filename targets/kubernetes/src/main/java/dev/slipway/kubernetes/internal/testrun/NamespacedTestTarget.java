@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.testrun;
 
-import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.layout.NodeStorage;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.model.ClusterSpec;

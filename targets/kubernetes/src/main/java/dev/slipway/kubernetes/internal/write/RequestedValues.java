@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.kubernetes.internal.state.UnappliedChange;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.write.Retentions;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.internal.state.KeptValues;

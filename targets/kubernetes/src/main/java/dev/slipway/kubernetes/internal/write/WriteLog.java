@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.internal.write.Retentions;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;

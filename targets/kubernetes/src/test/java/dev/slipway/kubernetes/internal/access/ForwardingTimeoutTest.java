@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.access;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;

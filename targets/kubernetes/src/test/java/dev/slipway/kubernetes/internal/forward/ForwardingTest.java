@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.kubernetes.internal.access.Until;
 import dev.slipway.kubernetes.internal.stream.Dialer;

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.preflight;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.claim;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.deleted;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
@@ -25,6 +24,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.manifest.Labels;

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.preflight;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.render;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.withoutVolumes;
@@ -16,6 +15,7 @@ import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.manifest.Labels;

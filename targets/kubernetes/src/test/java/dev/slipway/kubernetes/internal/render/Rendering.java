@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -8,6 +7,7 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
+import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 

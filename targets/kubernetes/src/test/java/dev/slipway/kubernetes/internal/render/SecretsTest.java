@@ -3,10 +3,10 @@ package dev.slipway.kubernetes.internal.render;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.kubernetes.manifest.Manifests;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.AclSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.state.KeptValues;
 import dev.slipway.kubernetes.internal.state.TopicSetting;

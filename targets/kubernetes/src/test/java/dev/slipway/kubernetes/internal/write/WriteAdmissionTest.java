@@ -1,22 +1,22 @@
 package dev.slipway.kubernetes.internal.write;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NamespacesSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -173,7 +173,8 @@ class WriteAdmissionTest {
         .withMetadata(
             in("clients")
                 .edit()
-                .withLabels(Map.of(InternalLabels.ALIAS_OF, cluster, InternalLabels.ALIAS_HOME, home))
+                .withLabels(
+                    Map.of(InternalLabels.ALIAS_OF, cluster, InternalLabels.ALIAS_HOME, home))
                 .build())
         .build();
   }

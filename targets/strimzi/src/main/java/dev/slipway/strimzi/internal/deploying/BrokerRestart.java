@@ -1,10 +1,10 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.layout.NodeStorage;
-import dev.slipway.core.model.StorageSpec;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.settings.UpdateMode;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.detail.FieldPath;
 import dev.slipway.kubernetes.internal.risk.RiskCode;

@@ -1,6 +1,5 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.finding.Findings;
@@ -12,6 +11,7 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.strimzi.internal.rendering.NodeRenderer;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;

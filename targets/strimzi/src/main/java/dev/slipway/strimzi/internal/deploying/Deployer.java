@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.access.OpenLoadBalancers;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.user.RemovedCertificate;
@@ -10,7 +11,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.call.Locked;

@@ -2,8 +2,8 @@ package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;

@@ -1,11 +1,11 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;

@@ -1,9 +1,9 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.OAuthSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
 import java.util.Map;
 import java.util.Optional;

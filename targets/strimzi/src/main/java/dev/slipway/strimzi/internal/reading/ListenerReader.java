@@ -1,14 +1,14 @@
 package dev.slipway.strimzi.internal.reading;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.identity.Issuer;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
-import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import java.util.ArrayList;

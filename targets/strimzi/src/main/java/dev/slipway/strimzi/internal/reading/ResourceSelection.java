@@ -3,9 +3,9 @@ package dev.slipway.strimzi.internal.reading;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Json;

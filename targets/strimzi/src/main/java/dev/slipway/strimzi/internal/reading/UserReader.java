@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.text.Principals;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
@@ -7,7 +8,6 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.strimzi.internal.rendering.UserRenderer;
 import dev.slipway.strimzi.internal.resource.Names;

@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal.reading;
 
-import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.text.UserText;
 import dev.slipway.kubernetes.internal.template.Field;
 import java.io.IOException;
 import java.io.UncheckedIOException;

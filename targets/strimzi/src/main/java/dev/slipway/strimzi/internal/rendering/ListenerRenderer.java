@@ -3,6 +3,7 @@ package dev.slipway.strimzi.internal.rendering;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
 import dev.slipway.core.internal.network.NetworkPeers;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
@@ -12,7 +13,6 @@ import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;

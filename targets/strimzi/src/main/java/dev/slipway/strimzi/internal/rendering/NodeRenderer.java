@@ -1,6 +1,5 @@
 package dev.slipway.strimzi.internal.rendering;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
 import dev.slipway.core.model.NodeRequirement;
@@ -13,6 +12,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import dev.slipway.strimzi.internal.resource.Json;

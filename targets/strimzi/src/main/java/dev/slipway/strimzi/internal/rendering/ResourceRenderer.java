@@ -1,9 +1,9 @@
 package dev.slipway.strimzi.internal.rendering;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
 import dev.slipway.core.internal.metric.ExporterRules;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.ListenerSpec;
@@ -11,9 +11,9 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.VariableExpansion;

@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -13,7 +14,6 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PodSpec;
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.Allotment;

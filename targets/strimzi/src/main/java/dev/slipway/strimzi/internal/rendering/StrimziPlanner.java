@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ConsumerLagSpec;
@@ -31,7 +32,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;

@@ -1,14 +1,14 @@
 package dev.slipway.strimzi.internal.rendering;
 
+import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.strimzi.internal.resource.Names;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package dev.slipway.strimzi.internal.rendering;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
-import dev.slipway.core.model.Authentication;
-import dev.slipway.core.model.DataSize;
-import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.UserSpec;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Names;
 import java.util.ArrayList;

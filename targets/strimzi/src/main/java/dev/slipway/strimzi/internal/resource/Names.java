@@ -1,10 +1,10 @@
 package dev.slipway.strimzi.internal.resource;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

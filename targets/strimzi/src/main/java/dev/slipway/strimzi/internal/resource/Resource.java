@@ -1,8 +1,8 @@
 package dev.slipway.strimzi.internal.resource;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,8 @@ public record Resource(Kind kind, ObjectNode json, Set<String> foreignFields) {
 
   /** Checks whether Slipway has rendered the object for a cluster. */
   public boolean isManagedFor(String cluster) {
-    return belongsTo(cluster) && label(InternalLabels.MANAGED_BY).equals(Optional.of(InternalLabels.SLIPWAY));
+    return belongsTo(cluster)
+        && label(InternalLabels.MANAGED_BY).equals(Optional.of(InternalLabels.SLIPWAY));
   }
 
   public long generation() {

@@ -1,6 +1,5 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
 import static dev.slipway.core.problem.FailureCode.DATA_AT_RISK;
 import static dev.slipway.core.problem.FailureCode.NOT_OWNED;
 import static dev.slipway.core.problem.FailureCode.UNSUPPORTED_CHANGE;
@@ -16,6 +15,7 @@ import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.kubernetes.internal.label.InternalLabels;
 import dev.slipway.kubernetes.internal.write.Effect;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.strimzi.internal.rendering.NodeRenderer;
@@ -233,7 +233,11 @@ class ChangeChecksTest {
         .startsWith("DATA_AT_RISK")
         .contains("no cluster id", claims.get(0).getMetadata().getName());
     keepAll(
-        Map.of(InternalLabels.CLUSTER_ID, ID, NodeRenderer.TOPOLOGY, NodeRenderer.topology(plan(SPEC))));
+        Map.of(
+            InternalLabels.CLUSTER_ID,
+            ID,
+            NodeRenderer.TOPOLOGY,
+            NodeRenderer.topology(plan(SPEC))));
     assertThat(check(SPEC)).isEmpty();
     assertThat(check(with(kafka -> kafka.storage("1Gi")))).contains("volumes of at least 2Gi");
     claims

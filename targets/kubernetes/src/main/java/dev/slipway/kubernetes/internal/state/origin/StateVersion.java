@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.state.origin;
 
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.json.MalformedSpecException;
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
