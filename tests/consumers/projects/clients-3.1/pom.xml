@@ -6,7 +6,7 @@
   <artifactId>clients-3.1</artifactId>
   <version>1</version>
 
-  <description>A user with the oldest Kafka clients that do, KafkaClients.LEAST.</description>
+  <description>A user with the oldest Kafka clients that do, ClientLibrary.MIN_VERSION.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

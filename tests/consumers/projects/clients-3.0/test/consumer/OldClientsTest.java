@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.slipway.core.problem.OldLibraryException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.ClientLibrary;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class OldClientsTest {
     assertReportsOldClients(
         assertThrows(
             OldLibraryException.class,
-            () -> KafkaClients.making(() -> Admin.create(new java.util.Properties()))));
+            () -> ClientLibrary.create(() -> Admin.create(new java.util.Properties()))));
   }
 
   private static void assertReportsOldClients(OldLibraryException exception) {

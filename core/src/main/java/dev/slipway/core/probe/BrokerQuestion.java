@@ -3,22 +3,18 @@ package dev.slipway.core.probe;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.replica.PartitionReplicas;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
@@ -31,7 +27,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class BrokerQuestion {
-  private static final int LIST_OFFSETS = 2;
   private static final int METADATA = 3;
   private static final int API_VERSIONS = 18;
   private static final int DESCRIBE_CONFIGS = 32;
@@ -196,56 +191,6 @@ public final class BrokerQuestion {
         }
         response.readBoolean(); // sensitive
         KafkaProtocolClient.require(response.readInt(), 0, "synonyms");
-      }
-    }
-  }
-
-  /**
-   * Returns the end offsets of the replicas that the broker at an address has, whether it leads
-   * them or not.
-   *
-   * @throws IOException if there is no valid response in time, or the broker lacks one of the
-   *     replicas
-   */
-  public static Map<PartitionReplicas, Long> endOffsets(
-      Endpoint address,
-      ListenerSecurity security,
-      List<PartitionReplicas> partitions,
-      Duration timeout)
-      throws IOException {
-    Map<String, PartitionReplicas> named =
-        partitions.stream()
-            .collect(Collectors.toMap(PartitionReplicas::name, partition -> partition));
-    Map<PartitionReplicas, Long> offsets = new HashMap<>();
-    try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, timeout)) {
-      DataInputStream response =
-          client.request(LIST_OFFSETS, VERSION, body -> latestOffsets(body, partitions));
-      for (int topics = response.readInt(); topics > 0; topics--) {
-        String topic = KafkaProtocolClient.text(response);
-        for (int left = response.readInt(); left > 0; left--) {
-          String name = topic + "-" + response.readInt();
-          KafkaProtocolClient.require(response.readShort(), 0, "Kafka's error code for " + name);
-          response.readLong(); // timestamp
-          offsets.put(Objects.requireNonNull(named.get(name), name), response.readLong());
-        }
-      }
-    }
-    KafkaProtocolClient.require(offsets.size(), partitions.size(), "partitions");
-    return offsets;
-  }
-
-  private static void latestOffsets(DataOutputStream body, List<PartitionReplicas> partitions)
-      throws IOException {
-    Map<String, List<PartitionReplicas>> topics =
-        partitions.stream().collect(Collectors.groupingBy(PartitionReplicas::topic));
-    body.writeInt(-2); // the replica id to which followers respond, too
-    body.writeInt(topics.size());
-    for (var topic : topics.entrySet()) {
-      KafkaProtocolClient.text(body, topic.getKey());
-      body.writeInt(topic.getValue().size());
-      for (PartitionReplicas partition : topic.getValue()) {
-        body.writeInt(partition.partition());
-        body.writeLong(-1); // the latest offset
       }
     }
   }

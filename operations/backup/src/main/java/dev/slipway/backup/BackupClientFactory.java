@@ -7,7 +7,7 @@ import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.ClientLibrary;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
@@ -118,7 +118,7 @@ final class BackupClientFactory {
   private <T> T open(Class<? super T> type, Supplier<T> real) {
     return ClientSource.in(settings)
         .map(source -> (T) source.open(type))
-        .orElseGet(() -> KafkaClients.making(real));
+        .orElseGet(() -> ClientLibrary.create(real));
   }
 
   /** Returns the exception for a failure. It is retryable after an interruption or an outage. */

@@ -5,7 +5,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.target.Deployment;
-import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.ClientLibrary;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
@@ -94,7 +94,7 @@ final class PageClients implements AutoCloseable {
             1 << 16,
             "fetch.max.wait.ms",
             100));
-    return KafkaClients.making(() ->
+    return ClientLibrary.create(() ->
         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
   }
 
@@ -124,7 +124,7 @@ final class PageClients implements AutoCloseable {
             4 * REQUEST_MILLIS,
             "delivery.timeout.ms",
             5 * REQUEST_MILLIS));
-    return KafkaClients.making(
+    return ClientLibrary.create(
         () -> new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer()));
   }
 

@@ -5,6 +5,8 @@ import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.request.ClientConfigs;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,9 +33,9 @@ public final class KafkaAdminFactory implements ClusterAdmin.Factory {
 
   @Override
   public ClusterAdmin open(Door door, Supplier<Optional<String>> forwardingError) {
+    Deadline deadline = Deadline.exact(Timeout.adaptive(TIMEOUT).atPresentLoad());
     return new KafkaAdmin(
-        new ProbeClientFactory(door, Deadline.exact(Timeout.adaptive(TIMEOUT).atPresentLoad()))
-            .admin()
+        KafkaRequests.open(new ClientConfigs(door, deadline).admin())
             .withForwardingError(forwardingError));
   }
 }

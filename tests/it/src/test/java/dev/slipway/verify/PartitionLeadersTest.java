@@ -8,13 +8,17 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.KafkaFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -38,7 +42,7 @@ class PartitionLeadersTest {
       kafka.broker(leader).pause();
       admin.createTopics(List.of(new NewTopic("new", Map.of(0, List.of(leader))))).all().get();
 
-      KafkaFuture<?> served = PartitionLeaders.serve(admin, PartitionLeaders.of("new", 1));
+      Future<?> served = awaitLeaders(admin, "new", 1);
 
       assertThatThrownBy(() -> served.get(500, TimeUnit.MILLISECONDS))
           .isInstanceOf(TimeoutException.class);
@@ -53,7 +57,7 @@ class PartitionLeadersTest {
     try (EmbeddedDeployment kafka =
             EmbeddedTarget.create().deploy(cluster("late").zookeeper(1).kafka(1).build());
         Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()))) {
-      KafkaFuture<?> served = PartitionLeaders.serve(admin, PartitionLeaders.of("late", 2));
+      Future<?> served = awaitLeaders(admin, "late", 2);
 
       assertThatThrownBy(() -> served.get(500, TimeUnit.MILLISECONDS))
           .isInstanceOf(TimeoutException.class);
@@ -74,5 +78,11 @@ class PartitionLeadersTest {
           .extracting(ProbeResult::seen)
           .containsExactly("1 partition in sync");
     }
+  }
+
+  private static Future<?> awaitLeaders(Admin admin, String topic, int partitions) {
+    TopicWriter writer = new TopicWriter(KafkaRequests.of(admin));
+    return CompletableFuture.runAsync(
+        () -> writer.awaitLeaders(TopicReader.partitions(topic, partitions)));
   }
 }

@@ -5,7 +5,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.ClientLibrary;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
@@ -74,7 +74,7 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
 
   private <T> T create(Supplier<T> client) {
     try {
-      return KafkaClients.making(client);
+      return ClientLibrary.create(client);
     } catch (KafkaException e) {
       if (isOfJaas(e)) {
         // Kafka's message can have parts of the password.

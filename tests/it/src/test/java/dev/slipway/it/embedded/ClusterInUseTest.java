@@ -9,7 +9,9 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Repeat;
-import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -91,7 +93,7 @@ class ClusterInUseTest {
                             "*"))))
         .all()
         .get();
-    PartitionLeaders.serve(admin, PartitionLeaders.of(MOVING.topic(), 1)).get();
+    new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(MOVING.topic(), 1));
     for (String broker : List.of("0", "1")) {
       admin
           .incrementalAlterConfigs(

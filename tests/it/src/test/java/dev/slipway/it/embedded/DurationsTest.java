@@ -118,7 +118,6 @@ class DurationsTest {
             // Uses TimeLimit.
             "CertificateReloader.reload",
             // Called with a fixed limit.
-            "BrokerQuestion.endOffsets",
             "BrokerQuestion.metadataLevel",
             "ClusterAdmin.change",
             "ClusterAdmin.changeAll",

@@ -12,7 +12,9 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.OtherJvm;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +168,7 @@ class LimitedUsersTest {
     spring.createOrModifyTopics(TopicBuilder.name("invoices").partitions(1).replicas(1).build());
 
     try (Admin admin = Admin.create(kafka.clientSettings())) {
-      PartitionLeaders.serve(admin, PartitionLeaders.of("invoices", 1)).get();
+      new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions("invoices", 1));
       spring.createOrModifyTopics(
           TopicBuilder.name("invoices")
               .partitions(3)
@@ -174,7 +176,7 @@ class LimitedUsersTest {
               .config("retention.ms", "86400000")
               .build());
 
-      PartitionLeaders.serve(admin, PartitionLeaders.of("invoices", 3)).get();
+      new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions("invoices", 3));
       ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "invoices");
       Until.met(() ->
           admin.describeConfigs(List.of(topic)).all().get().values().stream()

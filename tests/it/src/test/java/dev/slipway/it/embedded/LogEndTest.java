@@ -7,7 +7,6 @@ import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -76,8 +75,6 @@ class LogEndTest {
               List.of(LEDGER.name()),
               (name, end) -> ends.add(new LogEnd(end.epoch(), end.offset())));
     }
-    assertThat(BrokerQuestion.endOffsets(address, security, List.of(LEDGER), Until.LIMIT))
-        .containsEntry(LEDGER, ends.get(0).offset());
     return ends.get(0);
   }
 }

@@ -27,7 +27,9 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -113,7 +115,7 @@ class MetadataDifferencesTest {
           .all()
           .get();
       admin.createPartitions(Map.of("changed", NewPartitions.increaseTo(4))).all().get();
-      PartitionLeaders.serve(admin, PartitionLeaders.of("changed", 4)).get();
+      new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions("changed", 4));
       admin.createAcls(List.of(acl("granted"))).all().get();
       // Deletions come after the snapshot for the settings, since only the log shows them.
       admin.deleteAcls(List.of(acl("withdrawn").toFilter())).all().get();
@@ -162,7 +164,7 @@ class MetadataDifferencesTest {
         Admin admin = Admin.create(kafka.clientSettings())) {
       assertFilled(kafka, "late");
       assertThat(admin.listTopics().names().get()).containsOnly("changed", "late");
-      PartitionLeaders.serve(admin, PartitionLeaders.of("changed", 4)).get();
+      new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions("changed", 4));
       assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get())
           .contains(acl("granted"))
           .doesNotContain(acl("withdrawn"));

@@ -10,7 +10,9 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,7 @@ public final class MigratedClusters {
                       .configs(Map.of("retention.ms", "123456789"))))
           .all()
           .get();
-      PartitionLeaders.serve(admin, PartitionLeaders.of(name, 3)).get();
+      new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(name, 3));
       admin
           .alterUserScramCredentials(
               List.of(

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.target.Deployment;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,16 +27,16 @@ public final class RecreatedTopics {
                     .configs(Map.of("retention.ms", "60000"))))
         .all()
         .get();
-    PartitionLeaders.serve(admin, PartitionLeaders.of(TOPIC, 1)).get();
+    new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(TOPIC, 1));
     admin.deleteTopics(List.of(TOPIC)).all().get();
     Until.met(() -> !admin.listTopics().names().get().contains(TOPIC));
     admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(0))))).all().get();
-    PartitionLeaders.serve(admin, PartitionLeaders.of(TOPIC, 1)).get();
+    new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(TOPIC, 1));
   }
 
   public static void assertHasDefaultRetention(Deployment kafka) throws Exception {
     try (Admin admin = Admin.create(kafka.clientSettings())) {
-      PartitionLeaders.serve(admin, PartitionLeaders.of(TOPIC, 1)).get();
+      new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(TOPIC, 1));
       assertThat(
               admin
                   .describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, TOPIC)))

@@ -26,10 +26,10 @@ import dev.slipway.testing.Clients;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;
 import dev.slipway.verify.existing.Twin;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -169,7 +169,7 @@ class TwinTest {
         assertThat(existing.copyRecords(copy, 4, "countries")).isEqualTo(4);
 
         List<String> values = new ArrayList<>();
-        consumer.assign(PartitionLeaders.of("countries", 2).toList());
+        consumer.assign(TopicReader.partitions("countries", 2));
         Until.met(() -> {
           consumer
               .poll(Duration.ofMillis(100))
@@ -178,7 +178,7 @@ class TwinTest {
         });
         assertThat(values)
             .containsExactlyInAnyOrder("0 country-0", "1 country-7", "1 country-8", "1 country-9");
-        assertThat(consumer.endOffsets(PartitionLeaders.of("salaries", 1).toList()))
+        assertThat(consumer.endOffsets(TopicReader.partitions("salaries", 1)))
             .containsValue(0L);
       }
 

@@ -11,10 +11,12 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;
 import dev.slipway.verify.existing.Twin;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.nio.charset.StandardCharsets;
@@ -182,10 +184,9 @@ class ForeignClusterTest {
                   AclOperation.DESCRIBE_CONFIGS,
                   AclPermissionType.ALLOW));
       admin.createAcls(acls).all().get();
-      PartitionLeaders.serve(
-              admin,
-              Stream.of("pay-in", "pay-accounts").flatMap(topic -> PartitionLeaders.of(topic, 2)))
-          .get();
+      for (String topic : List.of("pay-in", "pay-accounts")) {
+new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(topic, 2));
+}
       Until.met(() ->
           as("audit", USERS).read().omissions().stream()
               .noneMatch(line -> line.contains("can't be read")));
