@@ -1,6 +1,5 @@
 package dev.slipway.it.api;
 
-import dev.slipway.it.released.FrozenInternalTypes;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -27,8 +26,7 @@ import org.apiguardian.api.API;
  * sorted line for each member.
  *
  * <p>Members that a public type inherits from a type that is not public count as its own. Members
- * of {@code Object} and names of parameters are left out. So are internal packages, except for
- * {@link FrozenInternalTypes}.
+ * of {@code Object} and names of parameters are left out. So are internal packages.
  */
 final class PublicApi {
   private static final int MODIFIERS =
@@ -60,8 +58,7 @@ final class PublicApi {
     return (Modifier.isPublic(type.getModifiers()) || Modifier.isProtected(type.getModifiers()))
         && !type.isAnonymousClass()
         && !type.isLocalClass()
-        && (!(type.getPackageName() + ".").contains(".internal.")
-            || FrozenInternalTypes.contains(type.getName()))
+        && !(type.getPackageName() + ".").contains(".internal.")
         && (around == null || isVisible(around));
   }
 
@@ -87,8 +84,6 @@ final class PublicApi {
     }
     if (type.isAnnotationPresent(API.class)) {
       words.add(type.getAnnotation(API.class).status().name().toLowerCase(Locale.ROOT));
-    } else if (FrozenInternalTypes.contains(type.getName())) {
-      words.add("internal");
     }
     return String.join(" ", words);
   }

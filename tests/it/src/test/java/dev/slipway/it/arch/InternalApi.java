@@ -8,7 +8,6 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
-import dev.slipway.it.released.FrozenInternalTypes;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -53,10 +52,10 @@ final class InternalApi {
         .anyMatch(allowed -> (user.getPackageName() + ".").startsWith(allowed + "."));
   }
 
-  /** Checks whether a type is in the API texts, which also have marked and frozen types. */
+  /** Checks whether a type is in the API texts, which also have marked types. */
   static boolean isInApiText(JavaClass type) {
     return isVisible(type)
-        && (!isInInternalPackage(type) || FrozenInternalTypes.contains(type.getName()))
+        && !isInInternalPackage(type)
         && type.getEnclosingClass().map(InternalApi::isInApiText).orElse(true);
   }
 
@@ -79,17 +78,12 @@ final class InternalApi {
   private static Stream<String> leaks(JavaClass type, String place, Stream<JavaType> signature) {
     return signature
         .flatMap(used -> used.getAllInvolvedRawTypes().stream())
-        .filter(used -> !mayExpose(type, place, used))
+        .filter(used -> !mayExpose(type, used))
         .map(used -> type.getName() + " exposes " + used.getName() + " in " + place);
   }
 
-  private static boolean mayExpose(JavaClass type, String place, JavaClass used) {
-    if (!isInInternalPackage(used)) {
-      return !isMarked(used) || isInternal(type);
-    }
-    return FrozenInternalTypes.contains(type.getName())
-        ? FrozenInternalTypes.contains(used.getName())
-        : FrozenInternalTypes.isReleasedIn(place, used.getName());
+  private static boolean mayExpose(JavaClass type, JavaClass used) {
+    return !isInInternalPackage(used) && (!isMarked(used) || isInternal(type));
   }
 
   /** Returns a type, and the supertypes whose members users can only reach through it. */
