@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.slipway.core.problem.OldLibraryException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.verify.internal.request.ClientLibrary;
+import dev.slipway.admin.internal.request.ClientLibrary;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package dev.slipway.core.migration;
 
-import dev.slipway.core.probe.FlexibleInput;
-import dev.slipway.core.probe.MetadataLogClient;
+import dev.slipway.core.internal.protocol.FlexibleInput;
+import dev.slipway.core.internal.protocol.MetadataLogClient;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;

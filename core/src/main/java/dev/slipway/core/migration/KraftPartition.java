@@ -1,6 +1,6 @@
 package dev.slipway.core.migration;
 
-import dev.slipway.core.probe.FlexibleInput;
+import dev.slipway.core.internal.protocol.FlexibleInput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

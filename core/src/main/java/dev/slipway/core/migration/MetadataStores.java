@@ -2,6 +2,7 @@ package dev.slipway.core.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.protocol.ZooKeeperClient;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.KraftMetadata.State;
 import dev.slipway.core.migration.StoreComparison.Difference;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.TimeLimit;
-import dev.slipway.core.probe.ZooKeeperClient;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package dev.slipway.core.migration;
 
+import dev.slipway.core.internal.protocol.ControllerLook;
+import dev.slipway.core.internal.protocol.MetadataLogClient;
+import dev.slipway.core.internal.protocol.ZooKeeperClient;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.KraftMetadata.State;
 import dev.slipway.core.plan.ClusterPlan;
@@ -8,9 +11,6 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.core.probe.MetadataLogClient;
-import dev.slipway.core.probe.ZooKeeperClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.slipway.core.migration;
 
+import dev.slipway.core.internal.protocol.ZooKeeperClient;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.ZooKeeperClient;
 import java.io.IOException;
 import java.util.SortedMap;
 

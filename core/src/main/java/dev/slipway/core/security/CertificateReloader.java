@@ -1,5 +1,7 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.trust.ListenerTrust;
@@ -9,8 +11,6 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;

@@ -1,13 +1,13 @@
 package dev.slipway.core.security;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.target.CertificateAuthority;

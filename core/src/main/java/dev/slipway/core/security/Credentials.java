@@ -1,11 +1,11 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.Pem;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

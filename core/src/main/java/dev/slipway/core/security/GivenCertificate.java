@@ -1,8 +1,8 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.probe.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.Signature;

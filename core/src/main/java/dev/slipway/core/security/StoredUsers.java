@@ -1,8 +1,8 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.probe.UserUpdate;
 import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;

@@ -1,15 +1,15 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.ClientLibrary;
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.restore.RestoreAdmission;
 import dev.slipway.core.internal.time.Timeout;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.verify.internal.request.ClientLibrary;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

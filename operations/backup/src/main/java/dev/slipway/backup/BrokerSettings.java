@@ -1,8 +1,8 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,13 +1,13 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.backup.ClusterSnapshot.Acl;
 import dev.slipway.backup.ClusterSnapshot.GroupOffset;
 import dev.slipway.backup.ClusterSnapshot.Quota;
 import dev.slipway.backup.ClusterSnapshot.ResourceSettings;
 import dev.slipway.backup.ClusterSnapshot.Topic;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

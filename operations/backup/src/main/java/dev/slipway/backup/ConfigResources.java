@@ -1,8 +1,8 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
 import dev.slipway.backup.ClusterSnapshot.ResourceSettings;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.backup.Backup;
 import dev.slipway.core.backup.BackupProgress;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
-import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

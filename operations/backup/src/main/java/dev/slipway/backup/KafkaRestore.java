@@ -1,17 +1,17 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.backup.ClusterSnapshot.GroupOffset;
 import dev.slipway.core.backup.BackupProgress;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.restore.ExtendedRestore;
 import dev.slipway.core.internal.restore.RestoreAdmission;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

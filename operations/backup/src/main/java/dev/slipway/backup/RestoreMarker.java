@@ -2,11 +2,11 @@ package dev.slipway.backup;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

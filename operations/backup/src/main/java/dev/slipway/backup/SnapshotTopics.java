@@ -1,14 +1,14 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.backup.ClusterSnapshot.Range;
 import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.BackupException;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

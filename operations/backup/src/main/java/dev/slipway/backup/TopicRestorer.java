@@ -1,11 +1,11 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

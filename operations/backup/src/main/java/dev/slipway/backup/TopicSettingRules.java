@@ -1,7 +1,7 @@
 package dev.slipway.backup;
 
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.backup.ClusterSnapshot.Topic;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.Batches;
 import dev.slipway.core.backup.Restore;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
@@ -14,7 +15,6 @@ import dev.slipway.testing.Clients;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.request.Batches;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.AclPlans;
 import dev.slipway.backup.ClusterSnapshot.Acl;
 import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.facts.KubernetesFacts;
@@ -17,7 +18,6 @@ import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.BackupException;
-import dev.slipway.verify.internal.request.AclPlans;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

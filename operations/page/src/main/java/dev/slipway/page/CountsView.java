@@ -1,7 +1,7 @@
 package dev.slipway.page;
 
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

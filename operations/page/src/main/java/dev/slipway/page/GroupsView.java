@@ -1,6 +1,6 @@
 package dev.slipway.page;
 
-import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

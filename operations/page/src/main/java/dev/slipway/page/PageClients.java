@@ -1,14 +1,14 @@
 package dev.slipway.page;
 
+import dev.slipway.admin.internal.request.ClientLibrary;
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.page.PageSource;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.target.Deployment;
-import dev.slipway.verify.internal.request.ClientLibrary;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

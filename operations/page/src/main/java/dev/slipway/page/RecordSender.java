@@ -1,8 +1,8 @@
 package dev.slipway.page;
 
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

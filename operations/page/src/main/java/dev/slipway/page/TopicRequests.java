@@ -1,11 +1,11 @@
 package dev.slipway.page;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.model.Secrets;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.slipway.page;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

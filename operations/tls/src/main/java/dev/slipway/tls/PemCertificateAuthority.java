@@ -1,7 +1,7 @@
 package dev.slipway.tls;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.trust.SubjectIssuer;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.target.CertificateAuthority;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.security.CredentialIssuer;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.GivenCertificate;

@@ -1,7 +1,6 @@
 /**
- * Probes that check whether a running cluster matches its plan, and the Kafka clients of Slipway's
- * other modules. These modules also change topics, settings and users through this artifact. {@link
- * dev.slipway.verify.existing} reads a cluster that has no plan.
+ * Probes that check whether a running cluster matches its plan. {@link dev.slipway.verify.existing}
+ * reads a cluster that has no plan.
  *
  * <p>Applications do not call the probes directly: {@code verify()} of a deployment works as soon
  * as this artifact is on the class path.

@@ -1,11 +1,11 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.protocol.ZooKeeperClient;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.ZooKeeperClient;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;

@@ -1,12 +1,12 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
@@ -9,7 +10,6 @@ import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.internal.check.LimitChecks;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import dev.slipway.embedded.internal.folder.UserTempFolder;

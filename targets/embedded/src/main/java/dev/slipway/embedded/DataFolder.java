@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.replica.MissingReplicas;
 import dev.slipway.core.internal.system.FileRetry;
 import dev.slipway.core.internal.system.FileTree;
 import dev.slipway.core.internal.text.ShortList;
@@ -18,7 +19,6 @@ import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.process.TopicsFile;

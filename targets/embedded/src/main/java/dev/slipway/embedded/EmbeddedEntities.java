@@ -1,6 +1,8 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.update.UpdatableCluster;
 import dev.slipway.core.internal.user.PlannedUsers;
@@ -9,8 +11,6 @@ import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.StoredUsers;
 import dev.slipway.core.target.ClusterStatus;

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.MachineFacts.State;
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
@@ -8,7 +9,6 @@ import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterStatus;

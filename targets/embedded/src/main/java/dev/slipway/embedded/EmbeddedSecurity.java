@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -10,7 +11,6 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.FailureCode;

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.replica.MissingReplicas;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.warning.WarningTexts;
 import dev.slipway.core.plan.BrokerPlan;
@@ -13,7 +14,6 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
-import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.embedded.internal.process.ChildResponse;
 import dev.slipway.embedded.internal.process.LogTail;
 import dev.slipway.embedded.internal.process.NodeFailure;

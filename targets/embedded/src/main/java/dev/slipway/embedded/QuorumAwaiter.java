@@ -1,9 +1,9 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.protocol.FourLetterWord;
+import dev.slipway.core.internal.protocol.ServerStatus;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
-import dev.slipway.core.probe.ServerStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

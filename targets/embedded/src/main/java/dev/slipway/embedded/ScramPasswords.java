@@ -1,5 +1,7 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
@@ -9,8 +11,6 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;

@@ -1,11 +1,11 @@
 package dev.slipway.core.internal.credential;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.security.CredentialIssuer;

@@ -2,11 +2,11 @@ package dev.slipway.core.internal.probe;
 
 import dev.slipway.core.internal.protocol.AcceptedIssuers;
 import dev.slipway.core.internal.protocol.ScramUsers;
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.probe.SecurityRequests;
 import java.io.IOException;
 import java.security.Principal;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 /** Requests to single brokers that several modules send. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.kubernetes.*", "dev.slipway.verify.*"})
+    consumers = {"dev.slipway.admin.*", "dev.slipway.kubernetes.*"})
 @NullMarked
 package dev.slipway.core.internal.probe;
 

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.protocol;
 
+import dev.slipway.core.internal.pem.PemParser;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import java.io.IOException;

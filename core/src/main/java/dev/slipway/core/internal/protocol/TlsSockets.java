@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.protocol;
 
+import dev.slipway.core.internal.pem.PemParser;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import java.io.IOException;

@@ -1,13 +1,7 @@
 /** The users of listeners with SASL and given passwords. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {
-      "dev.slipway.bitnami.*",
-      "dev.slipway.embedded.*",
-      "dev.slipway.kubernetes.*",
-      "dev.slipway.spring.*",
-      "dev.slipway.verify.*"
-    })
+    consumers = {"dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*", "dev.slipway.spring.*"})
 @NullMarked
 package dev.slipway.core.internal.sasl;
 

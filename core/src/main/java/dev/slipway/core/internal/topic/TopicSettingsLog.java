@@ -1,13 +1,13 @@
 package dev.slipway.core.internal.topic;
 
+import dev.slipway.core.internal.protocol.BrokerQuestion;
+import dev.slipway.core.internal.protocol.ControllerLook;
+import dev.slipway.core.internal.protocol.FlexibleInput;
+import dev.slipway.core.internal.protocol.MetadataLogClient;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.BrokerQuestion;
-import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.core.probe.FlexibleInput;
-import dev.slipway.core.probe.MetadataLogClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.trust;
 
-import dev.slipway.core.probe.Pem;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.target.CertificateAuthority;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.slipway.core.internal.update;
 
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
 import java.util.Optional;

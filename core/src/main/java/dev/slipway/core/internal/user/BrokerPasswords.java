@@ -1,13 +1,13 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.probe.BrokersUnavailableException;
-import dev.slipway.core.probe.UserUpdate;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.probe.UserUpdate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

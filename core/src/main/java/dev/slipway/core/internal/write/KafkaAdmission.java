@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.write;
 
-import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 
 /** The decision whether a request may change Kafka. */
 public interface KafkaAdmission {

@@ -1,12 +1,7 @@
 /** The requests that change Kafka, as data, and their admission. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {
-      "dev.slipway.backup.*",
-      "dev.slipway.kubernetes.*",
-      "dev.slipway.strimzi.*",
-      "dev.slipway.verify.*"
-    })
+    consumers = {"dev.slipway.admin.*", "dev.slipway.backup.*", "dev.slipway.kubernetes.*", "dev.slipway.strimzi.*"})
 @NullMarked
 package dev.slipway.core.internal.write;
 

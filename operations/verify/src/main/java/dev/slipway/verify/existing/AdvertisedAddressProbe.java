@@ -1,18 +1,18 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.client.KafkaReleases;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.internal.version.KafkaRelease;
@@ -13,7 +14,6 @@ import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
-import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.SettingImpacts;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.client.QuotaEntities;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MetadataQuorum;
@@ -10,14 +14,10 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
-import dev.slipway.verify.internal.admin.QuotaEntities;
 import dev.slipway.verify.internal.existing.AclFormats;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.Responses;
 import dev.slipway.verify.internal.existing.TopicSpecs;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

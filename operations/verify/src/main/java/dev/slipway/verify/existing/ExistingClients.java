@@ -1,13 +1,13 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.request.ClientLibrary;
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.verify.internal.request.ClientLibrary;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

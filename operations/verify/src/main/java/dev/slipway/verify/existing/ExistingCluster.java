@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
@@ -8,7 +9,6 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Deployment;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;

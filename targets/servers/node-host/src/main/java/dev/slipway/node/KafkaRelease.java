@@ -1,7 +1,7 @@
 package dev.slipway.node;
 
+import dev.slipway.admin.internal.request.ClientLibrary;
 import dev.slipway.core.internal.version.Version;
-import dev.slipway.verify.internal.request.ClientLibrary;
 
 /** The version of Kafka on the class path of this JVM. */
 final class KafkaRelease {

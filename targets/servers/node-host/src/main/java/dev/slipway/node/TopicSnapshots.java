@@ -1,6 +1,6 @@
 package dev.slipway.node;
 
-import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;

@@ -1,8 +1,8 @@
 package dev.slipway.node;
 
+import dev.slipway.core.internal.protocol.FourLetterWord;
+import dev.slipway.core.internal.protocol.ServerStatus;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.FourLetterWord;
-import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.node.internal.warm.Contacts;
 import java.io.IOException;
 import java.net.InetSocketAddress;

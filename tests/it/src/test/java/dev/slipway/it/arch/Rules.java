@@ -53,21 +53,22 @@ final class Rules {
               Map.entry("mesh.osm", List.of("core", "kubernetes")),
               Map.entry("mesh.istio", List.of("core", "kubernetes")),
               Map.entry("tls", List.of("core")),
-              Map.entry("page", List.of("core", "verify")),
-              Map.entry("verify", List.of("core")),
-              Map.entry("backup", List.of("core", "verify")),
+              Map.entry("page", List.of("core", "admin")),
+              Map.entry("admin", List.of("core")),
+              Map.entry("verify", List.of("core", "admin")),
+              Map.entry("backup", List.of("core", "admin")),
               Map.entry("embedded", List.of("core", "node")),
-              Map.entry("node", List.of("core", "verify")),
+              Map.entry("node", List.of("core", "admin", "verify")),
               Map.entry("kubernetes", List.of("core")),
               Map.entry("monitoring", List.of("core", "kubernetes")),
               Map.entry("k3s", List.of("core", "kubernetes")),
               Map.entry("strimzi", List.of("core", "exposure", "kubernetes", "verify")),
-              Map.entry("bitnami", List.of("core", "exposure", "kubernetes", "verify")),
+              Map.entry("bitnami", List.of("core", "exposure", "kubernetes", "admin", "verify")),
               Map.entry("connect", List.of("core", "embedded", "testkit")),
               Map.entry("registry", List.of("core", "embedded", "testkit")),
-              Map.entry("testkit", List.of("core", "dsl", "verify")),
-              Map.entry("spring", List.of("core", "junit5", "testkit", "verify")),
-              Map.entry("junit5", List.of("core", "dsl", "testkit", "verify"))));
+              Map.entry("testkit", List.of("core", "dsl", "admin")),
+              Map.entry("spring", List.of("core", "junit5", "testkit", "admin")),
+              Map.entry("junit5", List.of("core", "dsl", "testkit", "admin", "verify"))));
 
   private static final DescribedPredicate<JavaClass> PURE =
       resideInAnyPackage(
@@ -77,7 +78,7 @@ final class Rules {
               BASE + "core.internal.access..",
               BASE + "core.planning..",
               BASE + "core.problem..",
-              BASE + "core.replica..",
+              BASE + "core.internal.replica..",
               BASE + "core.json..",
               BASE + "core.settings..",
               BASE + "dsl..",
@@ -335,16 +336,16 @@ final class Rules {
           .resideInAnyPackage(BASE + "core..", "..fixture.core..")
           .and(
               not(within(
-                      BASE + "core.probe.FourLetterWord",
+                      BASE + "core.internal.protocol.FourLetterWord",
                       BASE + "core.internal.protocol.KafkaProtocolClient",
-                      BASE + "core.probe.BrokerQuestion",
-                      BASE + "core.probe.DescribeQuorumClient",
-                      BASE + "core.probe.ControllerLook",
+                      BASE + "core.internal.protocol.BrokerQuestion",
+                      BASE + "core.internal.protocol.DescribeQuorumClient",
+                      BASE + "core.internal.protocol.ControllerLook",
                       BASE + "core.internal.protocol.AcceptedIssuers",
                       BASE + "core.internal.protocol.TlsSockets",
-                      BASE + "core.probe.SecurityRequests",
-                      BASE + "core.probe.Pem",
-                      BASE + "core.probe.ZooKeeperClient",
+                      BASE + "core.internal.protocol.SecurityRequests",
+                      BASE + "core.internal.pem.Pem",
+                      BASE + "core.internal.protocol.ZooKeeperClient",
                       BASE + "core.internal.log.Console",
                       BASE + "core.internal.version.Artifact",
                       BASE + "core.internal.version.KafkaJars",
@@ -491,7 +492,7 @@ final class Rules {
                           && !call.getOriginOwner().isAssignableTo(Throwable.class)))
           .because("a message contains the value and the expectation");
 
-  private static final String REQUESTS = BASE + "verify.internal.request";
+  private static final String REQUESTS = BASE + "admin.internal.request";
   private static final String ADMIN = "org.apache.kafka.clients.admin";
 
   /** The agent runs in a broker, and the examples show only the public API. */

@@ -19,7 +19,7 @@ final class WriteRules {
 
   private static final String BASE = "dev.slipway.";
   private static final String KUBERNETES = BASE + "kubernetes.internal.";
-  private static final String ADMIN = BASE + "verify.internal.admin.";
+  private static final String ADMIN = BASE + "admin.internal.client.";
   private static final String FABRIC8 = "io.fabric8.kubernetes.client.";
 
   /** The methods of fabric8 that read. Every other one counts as a change. */
@@ -85,10 +85,10 @@ final class WriteRules {
           BASE + "strimzi.internal.deploying.StrimziAccess",
           // The layer of requests, and ClusterAdmin. They use the client that their caller has
           // opened.
-          BASE + "core.probe.ClusterAdmin",
-          BASE + "verify.KafkaAdminFactory",
-          BASE + "verify.internal.request.KafkaRequests",
-          BASE + "verify.internal.request.TopicWriter",
+          BASE + "core.internal.admin.ClusterAdmin",
+          ADMIN + "KafkaAdminFactory",
+          BASE + "admin.internal.request.KafkaRequests",
+          BASE + "admin.internal.request.TopicWriter",
           ADMIN + "ControllerMembership",
           ADMIN + "Features",
           ADMIN + "KafkaAdmin",
@@ -110,11 +110,11 @@ final class WriteRules {
           BASE + "backup.RecordSender",
           BASE + "backup.RestoreMarker",
           // The probes of verify(), which write only their own topic.
-          BASE + "verify.ClusterVerifier",
-          BASE + "verify.RoundTrip",
+          BASE + "verify.internal.probe.ClusterVerifier",
+          BASE + "verify.internal.probe.RoundTrip",
           ADMIN + "ProbeTopic",
           // A probe that opens a ClusterAdmin only to read settings.
-          BASE + "verify.BrokerSettingsProbe",
+          BASE + "verify.internal.probe.BrokerSettingsProbe",
           // Embedded clusters, which have no Lease and no admission.
           BASE + "embedded.EmbeddedEntities",
           BASE + "embedded.EmbeddedSecurity",
@@ -158,15 +158,15 @@ final class WriteRules {
     if (target.getOwner().isAssignableTo("org.apache.kafka.clients.producer.Producer")) {
       return name.startsWith("send");
     }
-    if (owner.equals(BASE + "verify.internal.request.TopicWriter")) {
+    if (owner.equals(BASE + "admin.internal.request.TopicWriter")) {
       return !name.matches("<init>|kafka|defaults|(await|validate).*");
     }
     return (owner.startsWith(ADMIN)
             && KAFKA_WRITERS.contains(owner)
             && !access.getOriginOwner().getName().startsWith(ADMIN))
-        || (owner.equals(BASE + "verify.internal.request.KafkaRequests")
+        || (owner.equals(BASE + "admin.internal.request.KafkaRequests")
             && name.equals("configure"))
-        || (target.getOwner().isAssignableTo(BASE + "core.probe.ClusterAdmin$Factory")
+        || (target.getOwner().isAssignableTo(BASE + "core.internal.admin.ClusterAdmin$Factory")
             && name.equals("open"))
         || (owner.equals(KUBERNETES + "session.NodeRequests") && name.equals("admin"));
   }
@@ -175,14 +175,14 @@ final class WriteRules {
       noClasses()
           .that(
               not(Rules.within(
-                      BASE + "core.migration.ZnodeWriter", BASE + "core.probe.ZooKeeperClient"))
+                      BASE + "core.migration.ZnodeWriter", BASE + "core.internal.protocol.ZooKeeperClient"))
                   .as("are not ZnodeWriter"))
           .should()
           .accessTargetWhere(
               describe(
                   "writes a znode",
                   access ->
-                      access.getTargetOwner().getName().equals(BASE + "core.probe.ZooKeeperClient")
+                      access.getTargetOwner().getName().equals(BASE + "core.internal.protocol.ZooKeeperClient")
                           && access.getName().matches("create|set|delete")))
           .because("ZnodeWriter submits each change to the admission of its access");
 }

@@ -5,15 +5,15 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.credential.CertificateExpiry;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.FailureCode;

@@ -3,10 +3,10 @@ package dev.slipway.it.embedded;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
 import dev.slipway.testing.Clients;

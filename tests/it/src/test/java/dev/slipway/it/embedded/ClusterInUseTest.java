@@ -4,14 +4,14 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Repeat;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

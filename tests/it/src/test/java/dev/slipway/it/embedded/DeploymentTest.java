@@ -6,10 +6,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.embedded.EmbeddedDeployment;

@@ -1,7 +1,7 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.ListenerSecuritySpec;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.target.CertificateAuthority;
 import java.io.IOException;
 import java.net.BindException;

@@ -10,6 +10,7 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.protocol.ZooKeeperClient;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.migration.MetadataStores;
@@ -22,7 +23,6 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.TimeLimit;
-import dev.slipway.core.probe.ZooKeeperClient;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;

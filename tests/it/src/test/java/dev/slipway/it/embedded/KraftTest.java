@@ -4,11 +4,11 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;

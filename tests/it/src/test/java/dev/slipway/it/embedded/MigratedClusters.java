@@ -2,6 +2,9 @@ package dev.slipway.it.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
@@ -10,9 +13,6 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package dev.slipway.it.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

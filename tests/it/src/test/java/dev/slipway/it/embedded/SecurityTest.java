@@ -4,11 +4,11 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;

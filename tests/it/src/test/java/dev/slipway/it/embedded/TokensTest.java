@@ -4,10 +4,10 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;

@@ -6,6 +6,7 @@ import static dev.slipway.exposure.Exposures.portForward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
@@ -29,7 +30,6 @@ import dev.slipway.testing.Until;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;
 import dev.slipway.verify.existing.Twin;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;

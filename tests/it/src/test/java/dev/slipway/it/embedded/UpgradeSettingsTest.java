@@ -5,6 +5,8 @@ import static dev.slipway.testing.Until.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.client.KafkaAdmin;
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.version.StoredSettings;
 import dev.slipway.core.model.ClusterSpec;
@@ -19,8 +21,6 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.SkippedEntities;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

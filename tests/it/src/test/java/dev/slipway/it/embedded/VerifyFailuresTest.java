@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.internal.protocol.BrokerQuestion;
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -14,8 +16,6 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.BrokerQuestion;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationException;
 import dev.slipway.core.probe.VerificationReport;

@@ -2,8 +2,8 @@ package dev.slipway.it.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.testing.Until;

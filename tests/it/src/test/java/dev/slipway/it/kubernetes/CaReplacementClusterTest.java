@@ -8,10 +8,10 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.Credentials;

@@ -7,10 +7,10 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.trust.SubjectIssuer;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.it.embedded.IdentityProvider;
 import dev.slipway.junit5.change.Ledger;

@@ -7,10 +7,10 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.exposure.Exposures.sharedNodePort;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Step;

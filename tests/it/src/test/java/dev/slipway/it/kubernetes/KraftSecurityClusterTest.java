@@ -3,12 +3,12 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.it.embedded.SecuredClusters.CHECKOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Pod;

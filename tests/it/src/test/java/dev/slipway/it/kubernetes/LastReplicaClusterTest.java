@@ -5,15 +5,15 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.ByteArrayInputStream;
 import java.util.Base64;
 import java.util.List;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;

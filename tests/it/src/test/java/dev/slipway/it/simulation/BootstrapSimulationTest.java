@@ -5,8 +5,8 @@ import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;

@@ -4,13 +4,13 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.user.ProviderTokens;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.model.ServiceAccount;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesTarget;

@@ -1,10 +1,10 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.admin.internal.client.KafkaReleases;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.verify.internal.existing.KafkaReleases;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.HashSet;
 import java.util.List;

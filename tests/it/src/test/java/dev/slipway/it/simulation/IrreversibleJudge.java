@@ -1,9 +1,9 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.admin.internal.client.KafkaReleases;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
-import dev.slipway.verify.internal.existing.KafkaReleases;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;

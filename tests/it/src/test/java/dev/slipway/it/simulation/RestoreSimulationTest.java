@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.backup.BackupProvider;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
@@ -21,7 +22,6 @@ import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.testing.ApiServerExtension;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import io.fabric8.kubernetes.api.model.Event;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

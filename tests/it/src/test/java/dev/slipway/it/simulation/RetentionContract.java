@@ -3,14 +3,14 @@ package dev.slipway.it.simulation;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.admin.internal.request.BrokerReader;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.request.BrokerReader;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.slipway.verify.internal.existing;
 
+import dev.slipway.admin.internal.request.Response;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.verify.internal.request.Response;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.AuthorizationException;

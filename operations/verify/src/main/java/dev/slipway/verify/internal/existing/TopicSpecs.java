@@ -1,11 +1,11 @@
 package dev.slipway.verify.internal.existing;
 
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;

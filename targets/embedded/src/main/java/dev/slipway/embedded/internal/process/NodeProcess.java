@@ -1,9 +1,9 @@
 package dev.slipway.embedded.internal.process;
 
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.core.plan.PlannedSetting;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

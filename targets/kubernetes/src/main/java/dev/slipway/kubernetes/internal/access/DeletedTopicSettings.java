@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,7 +1,9 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
@@ -20,8 +22,6 @@ import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.InvalidPlanException;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.access;
 
-import dev.slipway.core.internal.write.ExtendedAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
-import dev.slipway.core.probe.ClusterAdmin;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.function.Supplier;

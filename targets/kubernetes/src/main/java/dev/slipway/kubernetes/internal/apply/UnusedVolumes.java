@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.apply;
 
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import io.fabric8.kubernetes.api.model.HasMetadata;

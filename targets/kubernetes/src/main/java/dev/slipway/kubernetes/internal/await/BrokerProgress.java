@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.Backlog;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.Backlog;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.LogRecovery;

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.await;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.image.NodeAgent;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.internal.protocol.ServerStatus;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

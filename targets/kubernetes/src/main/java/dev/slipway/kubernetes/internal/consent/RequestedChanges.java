@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.consent;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.SharedPermissions;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.SecuritySpec;

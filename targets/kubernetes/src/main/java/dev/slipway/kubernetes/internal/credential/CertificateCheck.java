@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
-import dev.slipway.core.probe.Pem;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.security.CredentialIssuer;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;

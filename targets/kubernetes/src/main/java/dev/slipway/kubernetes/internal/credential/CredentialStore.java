@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.security.CredentialIssuer;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Changes.Action;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;

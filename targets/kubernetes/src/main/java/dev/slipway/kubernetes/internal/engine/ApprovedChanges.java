@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Risk;

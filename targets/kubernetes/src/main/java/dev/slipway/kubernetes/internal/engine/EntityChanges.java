@@ -1,17 +1,17 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.user.RemovedCertificate;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;

@@ -1,19 +1,19 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.NodeDiagnosis;
 import dev.slipway.kubernetes.internal.call.Call;

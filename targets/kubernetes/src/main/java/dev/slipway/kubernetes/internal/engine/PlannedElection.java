@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeDigest;

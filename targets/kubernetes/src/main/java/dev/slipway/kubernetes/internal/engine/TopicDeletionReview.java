@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.settings.NameSuggestion;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
 import dev.slipway.kubernetes.internal.stream.TlsStream;

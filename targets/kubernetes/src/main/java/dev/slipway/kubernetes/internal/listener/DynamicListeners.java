@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

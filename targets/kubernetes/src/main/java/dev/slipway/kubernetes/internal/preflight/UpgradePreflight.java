@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.version.StoredSettings;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;

@@ -1,16 +1,16 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.replica.MissingReplicas;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.MissingReplicas;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.state.StateField;

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
+import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.session.NameList;
 import java.util.List;
 import java.util.Map;

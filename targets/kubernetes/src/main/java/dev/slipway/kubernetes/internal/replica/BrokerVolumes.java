@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.replica;
 
-import dev.slipway.core.internal.write.ExtendedAdmin;
-import dev.slipway.core.internal.write.ReplicaSizes;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.admin.ReplicaSizes;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.replica;
 
-import dev.slipway.core.internal.write.ExtendedAdmin;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.protocol.LogEnd;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.pods.WaitingBroker;
 import java.util.ArrayList;
 import java.util.Comparator;

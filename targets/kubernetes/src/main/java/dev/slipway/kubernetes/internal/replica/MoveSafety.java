@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
-import dev.slipway.core.internal.write.PartitionSync;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.internal.admin.PartitionSync;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

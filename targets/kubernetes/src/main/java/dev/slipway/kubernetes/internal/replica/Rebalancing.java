@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
+import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.model.DataSize;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.TargetContext;

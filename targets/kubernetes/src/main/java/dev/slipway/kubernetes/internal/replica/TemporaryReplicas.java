@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
+import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.SecondCopies;
 import dev.slipway.kubernetes.internal.state.SecondCopy;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ReplicaSizes;
 import dev.slipway.core.internal.finding.Findings;
-import dev.slipway.core.internal.write.ReplicaSizes;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.NameList;
 import java.util.List;

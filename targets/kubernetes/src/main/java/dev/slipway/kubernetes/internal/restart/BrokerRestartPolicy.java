@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.plan.NodePlan;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.kubernetes.internal.session.NameList;
 import java.util.List;
 import java.util.Optional;

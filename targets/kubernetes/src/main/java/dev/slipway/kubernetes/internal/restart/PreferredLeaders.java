@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.NodePlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.protocol.ServerStatus;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.ServerStatus;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
-import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;

@@ -1,7 +1,11 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.protocol.ServerStatus;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
@@ -10,10 +14,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.VoterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.core.probe.ServerStatus;
-import dev.slipway.core.replica.PartitionReplicas;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.change.Step;
 import java.time.Duration;

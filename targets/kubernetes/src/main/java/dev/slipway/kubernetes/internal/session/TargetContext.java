@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.warning.WarningLog;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Verifier;
 import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;

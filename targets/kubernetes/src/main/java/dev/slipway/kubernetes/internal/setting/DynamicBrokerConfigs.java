@@ -1,5 +1,8 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
@@ -7,15 +10,12 @@ import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.version.KafkaDefect;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.settings.Setting;
 import dev.slipway.core.settings.SettingsCatalog;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.StateStore;

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.BrokersUnavailableException;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.write.HandChanges;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.util.ArrayList;

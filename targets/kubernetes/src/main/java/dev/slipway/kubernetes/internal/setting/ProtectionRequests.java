@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.Map;

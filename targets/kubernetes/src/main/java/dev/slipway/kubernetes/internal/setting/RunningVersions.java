@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

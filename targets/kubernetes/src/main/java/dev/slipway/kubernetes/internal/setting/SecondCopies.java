@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.state.SecondCopy;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.time.Duration;
 import java.util.List;

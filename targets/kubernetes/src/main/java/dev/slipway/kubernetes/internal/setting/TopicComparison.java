@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.image.KafkaImage;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import java.util.HashMap;

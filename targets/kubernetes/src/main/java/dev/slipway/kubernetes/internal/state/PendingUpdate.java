@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.state;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.Retentions;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.replica.BrokerVolumes;

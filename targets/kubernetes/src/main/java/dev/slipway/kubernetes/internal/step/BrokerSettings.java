@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.StateStore;

@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

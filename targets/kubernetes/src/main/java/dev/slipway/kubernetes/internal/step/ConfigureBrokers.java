@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.PlannedChanges;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

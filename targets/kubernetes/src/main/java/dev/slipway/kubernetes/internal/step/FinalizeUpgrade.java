@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.FeatureChange;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.BrokersUnavailableException;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.image.Workload;

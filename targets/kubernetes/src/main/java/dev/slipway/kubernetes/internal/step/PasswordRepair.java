@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.BrokerPasswords;
@@ -9,8 +11,6 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.BrokersUnavailableException;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.state.RestartRequest;
 import dev.slipway.kubernetes.internal.state.StateField;

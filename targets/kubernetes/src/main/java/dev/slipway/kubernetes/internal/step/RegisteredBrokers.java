@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;

@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.VoterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;

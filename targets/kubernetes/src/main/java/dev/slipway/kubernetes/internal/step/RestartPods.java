@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;

@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.user.SharedPermissions;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.UserSpec;
@@ -14,8 +16,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;

@@ -1,19 +1,19 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.TopicRefusal;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.TopicRefusal;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;

@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.text.Quantities;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;

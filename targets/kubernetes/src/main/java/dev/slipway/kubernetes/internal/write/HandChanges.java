@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.advice.Operation;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.problem.Problem;

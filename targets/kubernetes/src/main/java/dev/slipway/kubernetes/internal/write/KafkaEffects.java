@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.kubernetes.internal.state.TopicSetting;
 import java.util.Optional;
 

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.user.ScopedUsers;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.state.UnappliedChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,10 +3,10 @@ package dev.slipway.kubernetes.internal.access;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.BrokersUnavailableException;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.Config;

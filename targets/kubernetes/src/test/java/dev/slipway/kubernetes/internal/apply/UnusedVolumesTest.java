@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;

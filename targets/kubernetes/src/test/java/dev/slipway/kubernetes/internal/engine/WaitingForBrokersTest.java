@@ -4,8 +4,8 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;

@@ -13,12 +13,12 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.internal.write.PartitionSync;
+import dev.slipway.core.internal.admin.PartitionSync;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.StorageSpec;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;

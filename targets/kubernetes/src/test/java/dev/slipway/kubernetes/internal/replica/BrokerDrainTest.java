@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.replica.PartitionReplicas;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

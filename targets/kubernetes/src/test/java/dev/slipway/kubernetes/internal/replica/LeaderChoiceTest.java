@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.protocol.LogEnd;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.pods.WaitingBroker;
 import java.util.List;
 import java.util.Map;

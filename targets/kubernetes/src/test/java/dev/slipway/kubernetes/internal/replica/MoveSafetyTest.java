@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.internal.write.PartitionSync;
+import dev.slipway.core.internal.admin.PartitionSync;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.replica.PartitionReplicas;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

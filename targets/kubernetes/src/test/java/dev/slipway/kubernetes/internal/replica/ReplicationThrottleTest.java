@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.write.ReplicaSizes;
+import dev.slipway.core.internal.admin.ReplicaSizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.ReplicaAdmin;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

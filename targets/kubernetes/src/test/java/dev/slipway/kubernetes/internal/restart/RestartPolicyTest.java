@@ -3,13 +3,13 @@ package dev.slipway.kubernetes.internal.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.ControllerLook;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.withoutVol
 import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.replica.PartitionReplicas;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

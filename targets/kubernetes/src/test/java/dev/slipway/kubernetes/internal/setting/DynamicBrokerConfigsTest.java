@@ -3,13 +3,13 @@ package dev.slipway.kubernetes.internal.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;

@@ -8,10 +8,10 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;

@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.core.internal.write.Retentions;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.library.JsonTrees;

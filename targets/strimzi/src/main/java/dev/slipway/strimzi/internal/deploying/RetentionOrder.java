@@ -1,10 +1,10 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;

@@ -1,18 +1,18 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.ChangedDefaults;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.pods.PodHealth;

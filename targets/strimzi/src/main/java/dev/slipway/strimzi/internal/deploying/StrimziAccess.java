@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.access.ForwardedPorts;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;

@@ -1,12 +1,12 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.probe.Pem;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.Credentials;

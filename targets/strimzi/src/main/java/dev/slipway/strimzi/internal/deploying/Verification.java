@@ -1,12 +1,12 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.kubernetes.internal.pods.PodHealth;

@@ -1,15 +1,15 @@
 package dev.slipway.node.internal.admin;
 
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.node.internal.line.FailureText;
 import dev.slipway.node.internal.line.Line;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package dev.slipway.node.internal.admin;
 
+import dev.slipway.admin.internal.client.KafkaAdmin;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.slipway.node.internal.admin;
 
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.Response;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.Response;
-import dev.slipway.verify.internal.request.TopicReader;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
