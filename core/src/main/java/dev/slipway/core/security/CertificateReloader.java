@@ -107,7 +107,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
   }
 
   private List<BrokerListener> running() {
-    Set<Integer> registered = admin.replicas().racks().keySet();
+    Set<Integer> registered = admin.racks().keySet();
     List<BrokerListener> listeners = new ArrayList<>();
     for (BrokerPlan broker : plan.cluster().brokers()) {
       for (ListenerPlan listener : plan.tlsListeners()) {

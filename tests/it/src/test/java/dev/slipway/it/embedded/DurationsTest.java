@@ -106,9 +106,6 @@ class DurationsTest {
             // Called by verify with the rest of its own limit.
             "Access.forbiddenPorts",
             "Access.plaintext",
-            "BrokerQuestion.advertised",
-            "BrokerQuestion.ownSettings",
-            "BrokerQuestion.whoAnswers",
             // Settings of Prometheus, which the DurationsTest of the module monitoring tests.
             "Builder.alertAfter",
             "Builder.gracePeriod",
@@ -117,31 +114,11 @@ class DurationsTest {
             "Builder.retention",
             // Uses TimeLimit.
             "CertificateReloader.reload",
-            // Called with a fixed limit.
-            "BrokerQuestion.metadataLevel",
-            "ClusterAdmin.change",
-            "ClusterAdmin.changeAll",
-            // Needs a cluster without ZooKeeper, so KraftTest tests it.
-            "ClusterAdmin.ensureMemberListeners",
-            "ClusterAdmin.ensureMembers",
-            "ClusterAdmin.ensureTopics",
-            // Called by a deployment with the rest of its limit; see CertificateRenewalTest.
-            "ClusterAdmin.ensureUsers",
-            "ClusterAdmin.finishUpgrade",
-            "ClusterAdmin.forgetOwnSettings",
-            "ClusterAdmin.forgetTopicSettings",
-            "ClusterAdmin.resetTopicSettings",
-            "ClusterAdmin.prepareProbes",
-            "ClusterVerifier.verify",
-            // Needs a cluster without ZooKeeper, so KraftTest tests it.
-            "ControllerLook.at",
             "Deployment.verify",
             "EmbeddedDeployment.verify",
             "EmbeddedTarget.readyWithin",
             "EmbeddedTarget.reused",
             "ExistingCluster.within",
-            "FourLetterWord.ask",
-            "FourLetterWord.status",
             // Use TimeLimit and the limits of verify, like the embedded target.
             "KubernetesDeployment.verify",
             "KubernetesTarget.keepOldFor",
@@ -151,7 +128,6 @@ class DurationsTest {
             "ProbeResult.failed",
             "ProbeResult.inconclusive",
             "ProbeResult.passed",
-            "ReplicaAdmin.place",
             // Use TimeLimit and the limits of verify too.
             "BitnamiRelease.readyWithin",
             "StrimziDeployment.verify",
@@ -265,12 +241,12 @@ class DurationsTest {
   @MethodSource("longDurations")
   void runsAdminOperationsWithLongLimit(Duration limit) {
     try (ClusterAdmin admin = ClusterAdmin.Factory.load().open(clientListener())) {
-      admin.prepareProbes(1, limit);
+      admin.prepareProbes(List.of(0), limit);
       admin.ensureTopics(kafka.plan().topics(), limit);
       admin.change(0, Map.of("log.cleaner.threads", Optional.empty()), limit);
       admin.forgetOwnSettings(List.of(0), limit);
       admin.forgetTopicSettings(Map.of("gone", Set.of("retention.ms")), limit);
-      admin.replicas().place(List.of(), limit, left -> {});
+      admin.place(List.of(), limit, left -> {});
 
       assertThat(admin.whyNotComplete(1)).isEmpty();
     }

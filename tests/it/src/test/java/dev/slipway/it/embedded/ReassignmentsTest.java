@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.admin.internal.client.KafkaAdmin;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -46,29 +45,28 @@ class ReassignmentsTest {
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(spec);
         Admin client = Clients.admin(kafka.bootstrapServers())) {
       KafkaAdmin admin = new KafkaAdmin(KafkaRequests.of(client));
-      ReplicaAdmin replicas = admin.replicas();
       client.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(0))))).all().get();
       Clients.write(
           kafka.bootstrapServers(),
           TOPIC,
           Collections.nCopies(RECORDS, "x".repeat(RECORD_BYTES)).toArray(String[]::new));
-      assertThat(admin.replicaSizes().toReceive(replicas.assignments(), TO_OTHER_BROKER).get(1))
+      assertThat(admin.replicaSizes().toReceive(admin.assignments(), TO_OTHER_BROKER).get(1))
           .isBetween((long) RECORDS * RECORD_BYTES, RECORDS * (RECORD_BYTES + 1_000L));
 
       assertThat(admin.replicaSizes().free()).containsOnlyKeys(0, 1);
 
       throttle(admin, 1);
-      assertThatThrownBy(() -> replicas.place(TO_OTHER_BROKER, Duration.ofMillis(500), left -> {}))
+      assertThatThrownBy(() -> admin.place(TO_OTHER_BROKER, Duration.ofMillis(500), left -> {}))
           .hasMessageContaining("still being reassigned");
       assertThat(admin.cancelMoves(move -> false)).isEmpty();
       assertThat(admin.replicaSizes().remaining()).isPositive();
       assertThat(admin.cancelMoves(TO_OTHER_BROKER::contains)).isEmpty();
       assertThat(admin.replicaSizes().adding()).isEmpty();
-      assertThat(replicas.assignments()).contains(new PartitionReplicas(TOPIC, 0, List.of(0), 0));
+      assertThat(admin.assignments()).contains(new PartitionReplicas(TOPIC, 0, List.of(0), 0));
 
       throttle(admin, RECORD_BYTES);
       List<Integer> progress = new ArrayList<>();
-      replicas.place(TO_OTHER_BROKER, Duration.ofSeconds(6), progress::add);
+      admin.place(TO_OTHER_BROKER, Duration.ofSeconds(6), progress::add);
 
       assertThat(progress).startsWith(1, 1).endsWith(0);
       assertThat(Clients.read(kafka.bootstrapServers(), TOPIC, RECORDS)).hasSize(RECORDS);
@@ -76,7 +74,7 @@ class ReassignmentsTest {
   }
 
   private static void throttle(KafkaAdmin admin, int rate) throws Exception {
-    admin.replicas().throttle(List.of(TOPIC), rate);
+    admin.throttle(List.of(TOPIC), rate);
     Until.met(() ->
         admin.settings(List.of(RATE), List.of(0, 1)).values().stream()
                 .flatMap(settings -> settings.values().stream())

@@ -11,9 +11,7 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.replica.ReplicaSpread;
-import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.TopicPlan;
@@ -97,8 +95,7 @@ class TopicChangesTest {
         List.of(new TopicPlan("admitted", 1, 2, true, Map.of("retention.ms", "60000"))), LIMIT);
     List<Delta> submitted = new ArrayList<>();
     ClusterAdmin refusing =
-        ((KafkaAdmission.Client) admin)
-            .subjectTo(write -> {
+        admin.subjectTo(write -> {
               submitted.addAll(write.deltas());
               if (write.deltas().stream()
                   .anyMatch(delta -> !delta.path().matches("partitions|replicas"))) {
@@ -151,10 +148,16 @@ class TopicChangesTest {
 
     admin.ensureTopics(spelled(created), LIMIT);
 
-    Until.met(() -> admin.topicDifferences(spelled(created)).isEmpty());
-    assertThat(admin.topicDifferences(spelled(respelled))).isEmpty();
-    assertThat(admin.topicDifferences(spelled(changed)))
-        .containsExactly(Map.entry("spelled", "min.cleanable.dirty.ratio 0.1 → 0.20"));
+    Until.met(() -> differences(created).isEmpty());
+    assertThat(differences(respelled)).isEmpty();
+    assertThat(differences(changed))
+        .containsExactly(
+            Delta.of(new Subject.Topic("spelled"), "min.cleanable.dirty.ratio", "0.1", "0.20"));
+  }
+
+  private List<Delta> differences(Map<String, String> settings) {
+    return TopicState.deltas(
+        spelled(settings), admin.topics(Map.of("spelled", settings.keySet())), Map.of());
   }
 
   private static List<TopicPlan> spelled(Map<String, String> settings) {
@@ -243,11 +246,10 @@ class TopicChangesTest {
           .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
     Clients.write(kafka.bootstrapServers(), "spread", "one", "two", "three");
-    ReplicaAdmin replicas = admin.replicas();
-    Map<Integer, String> brokers = replicas.racks();
+    Map<Integer, String> brokers = admin.racks();
     assertThat(brokers).containsOnlyKeys(0, 1, 2);
 
-    replicas.place(ReplicaSpread.even(partitions("spread"), brokers), LIMIT, left -> {});
+    admin.place(ReplicaSpread.even(partitions("spread"), brokers), LIMIT, left -> {});
 
     assertThat(partitions("spread"))
         .flatMap(PartitionReplicas::brokers)
@@ -256,7 +258,7 @@ class TopicChangesTest {
 
     brokers.remove(2);
     List<Integer> remaining = new ArrayList<>();
-    replicas.place(ReplicaSpread.within(partitions("spread"), brokers), LIMIT, remaining::add);
+    admin.place(ReplicaSpread.within(partitions("spread"), brokers), LIMIT, remaining::add);
 
     assertThat(partitions("spread")).noneMatch(partition -> partition.brokers().contains(2));
     assertThat(remaining).isNotEmpty().endsWith(0);
@@ -267,23 +269,22 @@ class TopicChangesTest {
   @Test
   void waitsForEarlierReassignments() throws Exception {
     List<String> topics = List.of("slow", "deleted-meanwhile");
-    ReplicaAdmin replicas = admin.replicas();
     try (Admin client = Clients.admin(kafka.bootstrapServers())) {
       client.createTopics(List.of(new NewTopic("slow", Map.of(0, List.of(0))))).all().get();
       String value = "x".repeat(900_000);
       Clients.write(kafka.bootstrapServers(), "slow", value, value, value, value);
-      replicas.throttle(topics, 1);
+      admin.throttle(topics, 1);
       Until.met(() ->
           admin.settings(List.of(RATE), List.of(0)).getOrDefault(0, Map.of()).containsKey(RATE));
-      assertThatThrownBy(() -> replicas.place(onAnotherBroker(), Duration.ofSeconds(2), left -> {}))
+      assertThatThrownBy(() -> admin.place(onAnotherBroker(), Duration.ofSeconds(2), left -> {}))
           .hasMessage("1 partitions are still being reassigned");
 
-      assertThatThrownBy(() -> replicas.place(List.of(), Duration.ofSeconds(1), left -> {}))
+      assertThatThrownBy(() -> admin.place(List.of(), Duration.ofSeconds(1), left -> {}))
           .isInstanceOf(IllegalStateException.class)
           .hasMessage("1 partitions are still being reassigned");
 
-      replicas.unthrottle(topics);
-      replicas.place(List.of(), LIMIT, left -> {});
+      admin.unthrottle(topics);
+      admin.place(List.of(), LIMIT, left -> {});
     }
     assertThat(Clients.read(kafka.bootstrapServers(), "slow", 4)).hasSize(4);
     assertThat(partitions("slow")).flatMap(PartitionReplicas::brokers).containsExactly(1);
@@ -294,7 +295,7 @@ class TopicChangesTest {
   }
 
   private List<PartitionReplicas> partitions(String topic) {
-    return admin.replicas().partitions().stream()
+    return admin.partitions().stream()
         .filter(partition -> partition.topic().equals(topic))
         .toList();
   }

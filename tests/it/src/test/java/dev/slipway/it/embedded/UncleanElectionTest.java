@@ -8,7 +8,6 @@ import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -92,23 +91,23 @@ class UncleanElectionTest {
                             .toList()))) {
       KafkaRequests requests = KafkaRequests.of(admin);
       Until.met(() ->
-          own.replicas().leaderless().stream()
+          own.leaderless().stream()
               .anyMatch(partition -> partition.topic().equals("ledger")));
       PartitionReplicas ledger =
-          own.replicas().leaderless().stream()
+          own.leaderless().stream()
               .filter(partition -> partition.topic().equals("ledger"))
               .findFirst()
               .orElseThrow();
 
-      assertThatThrownBy(() -> own.replicas().electUnclean(Map.of(ledger, 0)))
+      assertThatThrownBy(() -> own.electUnclean(Map.of(ledger, 0)))
           .hasMessageContaining("is not registered");
-      own.replicas().electUnclean(Map.of(ledger, 2));
+      own.electUnclean(Map.of(ledger, 2));
 
       assertThat(
               TopicReader.leader(new TopicReader(requests).describe("ledger").partitions().get(0)))
           .isEqualTo(2);
       assertThat(new TopicReader(requests).moves()).containsEntry(LEDGER, List.of(1, 2, 3));
-      assertThat(((ExtendedAdmin) own).openTransactions(List.of(ledger)))
+      assertThat(own.openTransactions(List.of(ledger)))
           .singleElement()
           .asString()
           .startsWith("ledger-0 from offset 0");

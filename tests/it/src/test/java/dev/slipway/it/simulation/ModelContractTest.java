@@ -278,7 +278,6 @@ class ModelContractTest {
             "move",
             admin ->
                 admin
-                    .replicas()
                     .place(
                         List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
                         LIMIT,
@@ -298,7 +297,6 @@ class ModelContractTest {
             "move to nowhere",
             admin ->
                 admin
-                    .replicas()
                     .place(
                         List.of(new PartitionReplicas("moved", 0, List.of(7), 0)),
                         LIMIT,
@@ -343,7 +341,7 @@ class ModelContractTest {
     List<Object> state =
         new ArrayList<>(
             List.of(
-                admin.replicas().racks(),
+                admin.racks(),
                 topics,
                 admin.whyNotComplete(3),
                 admin.whyNotRestart(0).isPresent()));

@@ -3,7 +3,7 @@ package dev.slipway.admin.internal.client;
 import dev.slipway.admin.internal.request.KafkaErrors;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.Response;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.VoterPlan;
@@ -70,7 +70,7 @@ final class ControllerMembership {
   }
 
   /** Returns what {@link #ensure} would change. */
-  ExtendedAdmin.VoterChanges changes() {
+  ClusterAdmin.VoterChanges changes() {
     QuorumInfo quorum = kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo());
     Map<Boolean, List<Integer>> mustLeave =
         quorum.voters().stream()
@@ -80,7 +80,7 @@ final class ControllerMembership {
                     member -> mustBeRemoved(member, quorum),
                     Collectors.mapping(ReplicaState::replicaId, Collectors.toList())));
     List<Integer> staying = mustLeave.getOrDefault(false, List.of());
-    return new ExtendedAdmin.VoterChanges(
+    return new ClusterAdmin.VoterChanges(
         mustLeave.getOrDefault(true, List.of()),
         wanted.stream().map(VoterPlan::id).filter(id -> !staying.contains(id)).toList());
   }

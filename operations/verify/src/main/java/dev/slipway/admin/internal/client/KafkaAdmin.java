@@ -11,7 +11,6 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.ClusterAdmin.Backlog;
 import dev.slipway.core.internal.admin.ClusterAdmin.FeatureChange;
 import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.admin.PartitionSync;
 import dev.slipway.core.internal.admin.ReplicaSizes;
 import dev.slipway.core.internal.admin.UserUpdate;
@@ -19,7 +18,6 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.version.StoredSettings;
@@ -38,17 +36,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Administers a cluster with the Kafka admin client. */
-public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, ExtendedAdmin {
+public final class KafkaAdmin implements ClusterAdmin {
   /** The time limit for a response to requests that are repeated. */
   private static final Timeout REQUEST_TIMEOUT = Timeout.exact(Duration.ofSeconds(10));
 
@@ -127,34 +124,8 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   }
 
   @Override
-  public Map<String, String> topicDifferences(List<TopicPlan> topics) {
-    return texts(TopicState.deltas(topics, new TopicStates(kafka).of(topics), Map.of()));
-  }
-
-  private static Map<String, String> texts(List<Delta> deltas) {
-    Map<String, String> texts = new TreeMap<>();
-    for (Delta delta : deltas) {
-      texts.merge(
-          delta.subject().name(),
-          (delta.path()
-                  + " "
-                  + delta.before().orElse("none")
-                  + " → "
-                  + delta.after().orElse("none"))
-              .strip(),
-          (first, next) -> first + "; " + next);
-    }
-    return texts;
-  }
-
-  @Override
   public Map<String, TopicState> topics(Map<String, Set<String>> settings) {
     return new TopicStates(kafka).read(settings);
-  }
-
-  @Override
-  public void prepareProbes(int brokers, Duration timeout) {
-    prepareProbes(IntStream.range(0, brokers).boxed().toList(), timeout);
   }
 
   @Override
@@ -188,13 +159,6 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   public Optional<Backlog> backlog(int broker) {
     return Response.of(() -> new BacklogReader(kafka).read(broker))
         .orElse(unknown -> Optional.empty());
-  }
-
-  @Override
-  public Map<String, Integer> partitionCounts(Collection<String> topics) {
-    return new TopicReader(kafka)
-        .existing(topics).stream()
-            .collect(Collectors.toMap(TopicDescription::name, topic -> topic.partitions().size()));
   }
 
   @Override
@@ -387,11 +351,6 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   }
 
   @Override
-  public Map<String, String> userDifferences(UserUpdate users) {
-    return texts(userChanges(users, true));
-  }
-
-  @Override
   public List<Delta> userChanges(UserUpdate users, boolean logsIn) {
     return new UserSynchronizer(kafka, users).changes(logsIn);
   }
@@ -417,11 +376,76 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   }
 
   @Override
-  public ReplicaAdmin replicas() {
-    return replicas;
+  public List<PartitionReplicas> partitions() {
+    return replicas.partitions();
   }
 
-  /** Moves replicas like {@link ReplicaAdmin#place}, but doesn't wait for the moves of others. */
+  @Override
+  public List<PartitionReplicas> assignments() {
+    return replicas.assignments();
+  }
+
+  @Override
+  public Map<Integer, String> racks() {
+    return replicas.racks();
+  }
+
+  @Override
+  public List<String> inSyncOnlyOn(Set<Integer> brokers) {
+    return replicas.inSyncOnlyOn(brokers);
+  }
+
+  @Override
+  public List<PartitionReplicas> ledBy(int broker) {
+    return replicas.ledBy(broker);
+  }
+
+  @Override
+  public void electPreferred(List<PartitionReplicas> partitions) {
+    replicas.electPreferred(partitions);
+  }
+
+  @Override
+  public Set<String> withOwnMinimum() {
+    return replicas.withOwnMinimum();
+  }
+
+  @Override
+  public void place(List<PartitionReplicas> partitions, Duration limit, IntConsumer left) {
+    replicas.place(partitions, limit, left);
+  }
+
+  @Override
+  public void throttle(Collection<String> topics, long bytesPerSecond) {
+    replicas.throttle(topics, bytesPerSecond);
+  }
+
+  @Override
+  public void unthrottle(Collection<String> topics) {
+    replicas.unthrottle(topics);
+  }
+
+  @Override
+  public void unregister(int broker) {
+    replicas.unregister(broker);
+  }
+
+  @Override
+  public int changeLeadersOf(int follower) {
+    return replicas.changeLeadersOf(follower);
+  }
+
+  @Override
+  public List<PartitionReplicas> leaderless() {
+    return replicas.leaderless();
+  }
+
+  @Override
+  public void electUnclean(Map<PartitionReplicas, Integer> leaders) {
+    new UncleanElection(kafka).elect(leaders);
+  }
+
+  /** Moves replicas like {@link #place}, but doesn't wait for the moves of others. */
   public void placeOnly(List<PartitionReplicas> partitions, Duration limit) {
     replicas.place(partitions, Set.of(), limit, left -> {});
   }

@@ -22,11 +22,6 @@ public final class KafkaAdminFactory implements ClusterAdmin.Factory {
   public KafkaAdminFactory() {}
 
   @Override
-  public ClusterAdmin open(Door door) {
-    return open(door, Optional::empty);
-  }
-
-  @Override
   public ClusterAdmin open(Door door, Supplier<Optional<String>> forwardingError) {
     Deadline deadline = Deadline.exact(Timeout.adaptive(TIMEOUT).atPresentLoad());
     return new KafkaAdmin(

@@ -7,7 +7,6 @@ import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
 import java.time.Duration;
@@ -44,7 +43,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Moves replicas of partitions with Kafka's partition reassignments (KIP-455). */
-final class KafkaReplicaAdmin implements ReplicaAdmin {
+final class KafkaReplicaAdmin {
   private static final Duration TOPICS_SETTLE = Duration.ofSeconds(10);
 
   /**
@@ -67,15 +66,13 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     this.topics = new TopicReader(kafka);
   }
 
-  @Override
-  public List<PartitionReplicas> partitions() {
+  List<PartitionReplicas> partitions() {
     // Sizes are optional: they only serve to move the smallest partitions first.
     return awaitSettled(
         Response.of(() -> kafka.replicaSizes(racks().keySet())).orElse(unknown -> Map.of()));
   }
 
-  @Override
-  public List<PartitionReplicas> assignments() {
+  List<PartitionReplicas> assignments() {
     return awaitSettled(Map.of());
   }
 
@@ -115,8 +112,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     return partitions;
   }
 
-  @Override
-  public Map<Integer, String> racks() {
+  Map<Integer, String> racks() {
     return kafka.brokers().stream()
         .collect(
             Collectors.toMap(
@@ -126,16 +122,14 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
                 TreeMap::new));
   }
 
-  @Override
-  public Set<String> withOwnMinimum() {
+  Set<String> withOwnMinimum() {
     Map<String, ConfigEntry> minimums =
         topics.setting(topics.names(), TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
     minimums.values().removeIf(minimum -> !TopicReader.isOwn(minimum));
     return minimums.keySet();
   }
 
-  @Override
-  public void place(List<PartitionReplicas> partitions, Duration limit, IntConsumer left) {
+  void place(List<PartitionReplicas> partitions, Duration limit, IntConsumer left) {
     // Also waits for unfinished reassignments of an earlier call or another client.
     Map<TopicPartition, List<Integer>> begun = topics.moves();
     sent.putAll(begun);
@@ -199,7 +193,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     if (unfinished > 0) {
       throw new IllegalStateException(unfinished + " partitions are still being reassigned");
     }
-    lead(partitions);
+    electPreferred(partitions);
   }
 
   /** Starts a reassignment, and returns false if the partition is deleted. */
@@ -256,8 +250,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     return new TopicPartition(partition.topic(), partition.partition());
   }
 
-  @Override
-  public void lead(List<PartitionReplicas> partitions) {
+  void electPreferred(List<PartitionReplicas> partitions) {
     elect(partitions.stream().map(KafkaReplicaAdmin::key).toList());
   }
 
@@ -270,14 +263,12 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
             kafka.admin().electLeaders(ElectionType.PREFERRED, Set.copyOf(batch)).partitions());
   }
 
-  @Override
-  public List<PartitionReplicas> ledBy(int broker) {
+  List<PartitionReplicas> ledBy(int broker) {
     return select(partition ->
         partition.replicas().get(0).id() == broker && TopicReader.leader(partition) == broker);
   }
 
-  @Override
-  public int changeLeadersOf(int follower) {
+  int changeLeadersOf(int follower) {
     Set<TopicPartition> moving = topics.moves().keySet();
     Map<TopicPartition, List<Integer>> orders = new HashMap<>();
     topics
@@ -300,8 +291,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     return orders.size();
   }
 
-  @Override
-  public List<String> inSyncOnlyOn(Set<Integer> brokers) {
+  List<String> inSyncOnlyOn(Set<Integer> brokers) {
     return select(partition ->
             partition.replicas().stream().anyMatch(node -> brokers.contains(node.id()))
                 && partition.isr().stream().allMatch(node -> brokers.contains(node.id())))
@@ -310,14 +300,8 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
         .toList();
   }
 
-  @Override
-  public List<PartitionReplicas> leaderless() {
+  List<PartitionReplicas> leaderless() {
     return select(partition -> TopicReader.leader(partition) < 0);
-  }
-
-  @Override
-  public void electUnclean(Map<PartitionReplicas, Integer> leaders) {
-    new UncleanElection(kafka).elect(leaders);
   }
 
   private List<PartitionReplicas> select(Predicate<TopicPartitionInfo> which) {
@@ -333,16 +317,14 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     return selected;
   }
 
-  @Override
-  public void throttle(Collection<String> topics, long bytesPerSecond) {
+  void throttle(Collection<String> topics, long bytesPerSecond) {
     // The brokers' rate is set last, because the throttle needs both, the topics' replicas and the
     // rate.
     limitTopics(topics, Optional.of("*"));
     limitBrokers(Optional.of("" + bytesPerSecond));
   }
 
-  @Override
-  public void unthrottle(Collection<String> topics) {
+  void unthrottle(Collection<String> topics) {
     limitBrokers(Optional.empty());
     limitTopics(topics, Optional.empty());
   }
@@ -374,8 +356,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
         value);
   }
 
-  @Override
-  public void forget(int broker) {
+  void unregister(int broker) {
     Response<Void> response = kafka.response(kafka.admin().unregisterBroker(broker).all());
     if (!response.is(UnsupportedVersionException.class)) {
       response.unless(BrokerIdNotRegisteredException.class);

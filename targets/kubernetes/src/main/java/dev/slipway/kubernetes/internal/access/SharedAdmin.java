@@ -1,8 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
-import dev.slipway.core.internal.write.KafkaAdmission;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.function.Supplier;
@@ -28,11 +26,7 @@ final class SharedAdmin implements AutoCloseable {
     return (ClusterAdmin)
         Proxy.newProxyInstance(
             ClusterAdmin.class.getClassLoader(),
-            admin instanceof ExtendedAdmin
-                ? new Class<?>[] {
-                  ClusterAdmin.class, ExtendedAdmin.class, KafkaAdmission.Client.class
-                }
-                : new Class<?>[] {ClusterAdmin.class},
+            new Class<?>[] {ClusterAdmin.class},
             (view, method, arguments) -> {
               try {
                 return method.getName().equals("close") ? null : method.invoke(admin, arguments);

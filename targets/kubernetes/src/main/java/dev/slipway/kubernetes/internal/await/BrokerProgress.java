@@ -143,7 +143,7 @@ public final class BrokerProgress {
       return;
     }
     if (withOtherLeaders.add(pod.getMetadata().getUid())
-        && admin.replicas().changeLeadersOf(broker.id()) > 0) {
+        && admin.changeLeadersOf(broker.id()) > 0) {
       tracker.report(
           "await",
           broker.name() + " doesn't catch up, so other leaders were elected for its partitions");

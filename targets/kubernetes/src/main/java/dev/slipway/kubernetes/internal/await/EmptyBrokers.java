@@ -130,7 +130,7 @@ public record EmptyBrokers(
       return List.of();
     }
     try (ClusterAdmin admin = access.admin()) {
-      return admin.replicas().leaderless().stream()
+      return admin.leaderless().stream()
           .filter(partition ->
               partition.brokers().size() > 1
                   && partition.brokers().stream()

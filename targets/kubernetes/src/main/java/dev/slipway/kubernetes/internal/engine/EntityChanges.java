@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
@@ -163,7 +162,7 @@ final class EntityChanges {
     Map<String, String> planned = next.brokers().get(0).config().values();
     Set<String> differing = new TreeSet<>();
     for (Map<String, ClusterAdmin.SettingInForce> broker :
-        admin.settings(defaults.names(), admin.replicas().racks().keySet()).values()) {
+        admin.settings(defaults.names(), admin.racks().keySet()).values()) {
       Map<String, String> used = new HashMap<>();
       broker.forEach((name, setting) -> used.put(name, setting.value()));
       deleted.stream()
@@ -263,8 +262,8 @@ final class EntityChanges {
 
   /** Waits for the moves of replicas that an interrupted update has begun. */
   void awaitMoves(Set<String> names, Duration limit) {
-    if (!names.isEmpty() && admin instanceof ExtendedAdmin own) {
-      own.awaitMoves(names, limit);
+    if (!names.isEmpty()) {
+      admin.awaitMoves(names, limit);
     }
   }
 

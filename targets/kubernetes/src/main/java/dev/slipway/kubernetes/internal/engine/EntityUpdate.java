@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -94,9 +93,7 @@ final class EntityUpdate {
     try (KubernetesAccess access = new KubernetesAccess(target, deployed);
         ClusterAdmin admin = access.admin()) {
 
-      if (admin instanceof ExtendedAdmin own) {
-        own.connect();
-      }
+      admin.connect();
       // The stored specification may be a stage of an unfinished deployment, which it stays.
       ClusterSpec next =
           request.current().equals(stored)

@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.replica.PartitionReplicas;
@@ -86,7 +85,7 @@ public final class PartitionRecovery {
 
   private static List<String> elect(
       PlannedElection election, ClusterAdmin admin, ProgressTracker tracker) {
-    admin.replicas().electUnclean(election.choice().leaders());
+    admin.electUnclean(election.choice().leaders());
     List<String> names = election.names();
     tracker.report(
         "partitions",
@@ -109,7 +108,7 @@ public final class PartitionRecovery {
           new NodeDiagnosis(target.client(), plan, access, watch).emptyBrokers().waiting();
       Set<Integer> withData = withData(target, plan, watch);
       withData.removeAll(waiting.keySet());
-      List<PartitionReplicas> offline = admin.replicas().leaderless();
+      List<PartitionReplicas> offline = admin.leaderless();
       List<PartitionReplicas> partitions =
           offline.stream().filter(partition -> partition.brokers().size() > 1).toList();
       Map<Integer, String> errors = new HashMap<>();
@@ -187,8 +186,7 @@ public final class PartitionRecovery {
   /** Names the transactions whose end an elected replica may lack. */
   private static void reportOpenTransactions(
       ClusterAdmin admin, Set<PartitionReplicas> elected, ProgressTracker tracker) {
-    List<String> open =
-        admin instanceof ExtendedAdmin own ? own.openTransactions(elected) : List.of();
+    List<String> open = admin.openTransactions(elected);
     if (!open.isEmpty()) {
       tracker.warn(
           "partitions",

@@ -59,7 +59,7 @@ public record TopicDeletionReview(
     try (KubernetesAccess access = new KubernetesAccess(target, plan);
         ClusterAdmin admin = access.admin()) {
       found.putAll(
-          admin.replicas().partitions().stream()
+          admin.partitions().stream()
               .collect(Collectors.groupingBy(PartitionReplicas::topic)));
     }
     NameSuggestion similar = new NameSuggestion(found.keySet());

@@ -142,7 +142,7 @@ public final class DynamicListeners {
    * queried.
    */
   private List<Change> changes() {
-    Set<Integer> asked = admin.replicas().racks().keySet();
+    Set<Integer> asked = admin.racks().keySet();
     Map<Integer, Map<String, SettingInForce>> inForce =
         admin.settings(
             BrokerListeners.SETTINGS,
@@ -257,7 +257,7 @@ public final class DynamicListeners {
 
   /** Returns the id of a broker that serves, if possible one whose own listeners don't change. */
   private int observer(List<Change> changed) {
-    Set<Integer> others = new TreeSet<>(admin.replicas().racks().keySet());
+    Set<Integer> others = new TreeSet<>(admin.racks().keySet());
     changed.forEach(change -> others.remove(change.broker));
     return others.stream()
         .filter(plan.brokerIds()::contains)

@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.version.StoredSettings;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -113,10 +112,7 @@ public record UpgradePreflight(
 
   private Optional<StoredSettings> read(Supplier<ClusterAdmin> admin) {
     try (ClusterAdmin opened = admin.get()) {
-      if (opened instanceof ExtendedAdmin own) {
-        return Optional.of(own.storedSettings());
-      }
-      warnUnchecked("the admin client isn't that of slipway-verify");
+      return Optional.of(opened.storedSettings());
     } catch (MissingProviderException e) {
       // Only a diff gets here. A deployment needs that library.
       warnUnchecked("slipway-verify isn't on the class path");

@@ -7,7 +7,6 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.replica.MissingReplicas;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
@@ -42,7 +41,6 @@ public record AddedReplicas(
    *     the reason
    */
   public Set<String> add() {
-    ReplicaAdmin replicas = admin.replicas();
     List<PartitionReplicas> moves = missing(partitions());
     if (moves.isEmpty()) {
       return Set.of();
@@ -54,7 +52,7 @@ public record AddedReplicas(
         .forEach(topic -> noted.remove(topic.name()));
     throttle.annotations().write(StateField.ADDED_REPLICAS, noted);
     throttle.place(
-        replicas,
+        admin,
         moves,
         tracker,
         left ->
@@ -64,8 +62,7 @@ public record AddedReplicas(
   }
 
   private List<PartitionReplicas> partitions() {
-    ReplicaAdmin replicas = admin.replicas();
-    return new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.assignments());
+    return new TemporaryReplicas(admin, throttle, tracker).asBefore(admin.assignments());
   }
 
   /** Returns the partitions that lack replicas on these brokers, with the additional ones. */
@@ -84,7 +81,7 @@ public record AddedReplicas(
   }
 
   private List<PartitionReplicas> missing(List<PartitionReplicas> present) {
-    Map<Integer, String> serving = admin.replicas().racks();
+    Map<Integer, String> serving = admin.racks();
     return missing(present, serving, false).stream()
         // A replica on a broker that is down would never get in sync.
         .filter(partition -> serving.keySet().containsAll(partition.brokers()))
@@ -131,7 +128,7 @@ public record AddedReplicas(
   public void addAndSetMinimum() {
     add();
     minimum(plan)
-        .filter(value -> admin.replicas().racks().size() >= plan.brokers().size())
+        .filter(value -> admin.racks().size() >= plan.brokers().size())
         .ifPresent(value ->
             new DynamicBrokerConfigs(plan, admin, tracker)
                 .update(Map.of(MINIMUM, value.toString())));

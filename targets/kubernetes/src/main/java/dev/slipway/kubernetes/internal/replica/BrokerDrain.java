@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
@@ -30,10 +30,10 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
    * @param partitions all partitions, without temporary replicas
    * @throws ApplyException with the reason
    */
-  public void check(ReplicaAdmin replicas, List<PartitionReplicas> partitions) {
-    Map<Integer, String> serving = replicas.racks();
+  public void check(ClusterAdmin admin, List<PartitionReplicas> partitions) {
+    Map<Integer, String> serving = admin.racks();
     Set<Integer> down = down(serving);
-    check(serving, down.isEmpty() ? List.of() : replicas.inSyncOnlyOn(down), partitions);
+    check(serving, down.isEmpty() ? List.of() : admin.inSyncOnlyOn(down), partitions);
   }
 
   /**

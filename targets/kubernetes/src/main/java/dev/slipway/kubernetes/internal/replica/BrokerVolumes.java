@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.admin.ReplicaSizes;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.replica.ReplicaSpread;
@@ -109,8 +108,7 @@ public record BrokerVolumes(Map<Integer, Long> capacities, boolean areAsNow) {
 
   /** Reads the sizes. Those of a broker that has replicas and is down are unknown. */
   private ReplicaSizes sizes(ClusterAdmin admin, List<PartitionReplicas> present) {
-    ReplicaSizes read =
-        admin instanceof ExtendedAdmin own ? own.replicaSizes() : Transfer.NONE.sizes();
+    ReplicaSizes read = admin.replicaSizes();
     Set<Integer> unread = new HashSet<>(read.unread());
     present.forEach(partition -> unread.addAll(partition.brokers()));
     unread.removeAll(read.byBroker().keySet());
@@ -125,10 +123,10 @@ public record BrokerVolumes(Map<Integer, Long> capacities, boolean areAsNow) {
    * @param replicas the new number of replicas, by topic
    */
   public Transfer transfer(ClusterAdmin admin, ClusterPlan plan, Map<String, Integer> replicas) {
-    Map<Integer, String> running = admin.replicas().racks();
+    Map<Integer, String> running = admin.racks();
     Map<Integer, String> racks = new TreeMap<>();
     plan.brokerIds().forEach(broker -> racks.put(broker, running.getOrDefault(broker, "")));
-    List<PartitionReplicas> present = admin.replicas().assignments();
+    List<PartitionReplicas> present = admin.assignments();
     List<PartitionReplicas> drain = ReplicaSpread.drained(present, racks, any -> true);
     Map<String, PartitionReplicas> byName = new LinkedHashMap<>();
     Stream.concat(present.stream(), drain.stream()).forEach(one -> byName.put(one.name(), one));

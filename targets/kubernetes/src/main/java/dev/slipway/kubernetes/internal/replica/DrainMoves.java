@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.StateStore;
@@ -37,16 +36,14 @@ public record DrainMoves(StateStore annotations) {
   /** Cancels the recorded reassignments, and returns the topics of those that have to go on. */
   public Set<String> cancel(ClusterAdmin admin) {
     Set<String> recorded = annotations.read(StateField.DRAIN_MOVES);
-    return admin instanceof ExtendedAdmin own && !recorded.isEmpty()
-        ? own.cancelMoves(move -> recorded.contains(word(move)))
-        : Set.of();
+    return recorded.isEmpty() ? Set.of() : admin.cancelMoves(move -> recorded.contains(word(move)));
   }
 
   /** Cancels the recorded reassignments, and returns when none of them is left. */
   public void end(ClusterAdmin admin, ProgressTracker tracker) {
     Set<String> going = cancel(admin);
-    if (admin instanceof ExtendedAdmin own && !going.isEmpty()) {
-      own.awaitMoves(going, tracker.limit());
+    if (!going.isEmpty()) {
+      admin.awaitMoves(going, tracker.limit());
       tracker.beginAnew();
     }
     forget();

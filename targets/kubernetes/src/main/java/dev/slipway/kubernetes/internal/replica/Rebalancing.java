@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
@@ -70,12 +69,11 @@ public final class Rebalancing {
 
   private void move() {
     try (ClusterAdmin admin = access.admin()) {
-      ReplicaAdmin replicas = admin.replicas();
       int planned = access.plan().brokers().size();
       // The metadata of the responding broker may not contain a broker yet that has just returned.
       Map<Integer, String> racks =
           Deadline.exact(REQUEST_TIMEOUT)
-              .poll(Duration.ofMillis(200), replicas::racks, seen -> seen.size() >= planned);
+              .poll(Duration.ofMillis(200), admin::racks, seen -> seen.size() >= planned);
       if (racks.size() < planned) {
         throw new NotReadyException(
             FailureCode.NODES_NOT_READY,
@@ -83,10 +81,10 @@ public final class Rebalancing {
                 .formatted(access.plan().name(), racks.size(), planned),
             List.of());
       }
-      new TemporaryReplicas(replicas, throttle, tracker).remove();
+      new TemporaryReplicas(admin, throttle, tracker).remove();
       // Each partition of the probe topics belongs to a certain broker.
       List<PartitionReplicas> ofUsers =
-          replicas.partitions().stream().filter(partition -> !partition.isOfProbes()).toList();
+          admin.partitions().stream().filter(partition -> !partition.isOfProbes()).toList();
       List<PartitionReplicas> moves = ReplicaSpread.even(ofUsers, racks);
       Transfer transfer = volumes.transfer(admin, ofUsers, moves);
       transfer.requireSpace(access.plan().name(), PURPOSE);
@@ -97,7 +95,7 @@ public final class Rebalancing {
             transfer.describe("reassigning " + Quantities.count(moves.size(), "partition")));
       }
       throttle.place(
-          replicas,
+          admin,
           moves,
           tracker,
           left ->

@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.StateStore;
@@ -31,19 +30,19 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, StateStore annot
   }
 
   /**
-   * Moves replicas with the throttle, as {@link ReplicaAdmin#place} does. If the time limit passes,
+   * Moves replicas with the throttle, as {@link ClusterAdmin#place} does. If the time limit passes,
    * the moves continue with the throttle.
    */
   public void place(
-      ReplicaAdmin replicas,
+      ClusterAdmin admin,
       List<PartitionReplicas> moves,
       ProgressTracker tracker,
       IntConsumer left) {
     keep(
-        replicas,
+        admin,
         moves.stream().map(PartitionReplicas::topic).toList(),
         () ->
-            replicas.place(
+            admin.place(
                 moves,
                 tracker.limit(),
                 count -> {
@@ -56,26 +55,26 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, StateStore annot
    * Runs an action that copies replicas of these topics with the throttle, and removes the throttle
    * afterwards. Moves of an interrupted deployment get the same limit.
    */
-  public void keep(ReplicaAdmin replicas, Collection<String> topics, Runnable sending) {
-    set(replicas, topics);
+  public void keep(ClusterAdmin admin, Collection<String> topics, Runnable sending) {
+    set(admin, topics);
     sending.run();
-    lift(replicas);
+    lift(admin);
   }
 
   /**
    * Throttles these topics, and those of an interrupted deployment, until the throttle is
    * {@linkplain #lift lifted}. Without a limit, it only lifts the earlier throttle.
    */
-  public void set(ReplicaAdmin replicas, Collection<String> topics) {
+  public void set(ClusterAdmin admin, Collection<String> topics) {
     Set<String> throttled = new TreeSet<>(annotations.read(StateField.THROTTLED));
     if (perSecond.isEmpty()) {
-      lift(replicas, throttled);
+      lift(admin, throttled);
       return;
     }
     throttled.addAll(topics);
     if (!throttled.isEmpty()) {
       annotations.write(StateField.THROTTLED, throttled);
-      replicas.throttle(throttled, perSecond.get().bytes());
+      admin.throttle(throttled, perSecond.get().bytes());
     }
   }
 
@@ -89,7 +88,7 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, StateStore annot
   public void keepOnly(ClusterAdmin admin, Set<String> own, Set<String> moved, Runnable sending) {
     if (perSecond.isPresent() && !moved.isEmpty()) {
       annotations.add(StateField.THROTTLED, moved);
-      admin.replicas().throttle(moved, perSecond.get().bytes());
+      admin.throttle(moved, perSecond.get().bytes());
     }
     sending.run();
     Set<String> others = new TreeSet<>(annotations.read(StateField.THROTTLED));
@@ -97,7 +96,7 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, StateStore annot
     ended.retainAll(own);
     others.removeAll(own);
     if (others.isEmpty()) {
-      lift(admin.replicas(), ended);
+      lift(admin, ended);
     } else if (!ended.isEmpty()) {
       Map<String, Optional<String>> none =
           Map.of(
@@ -116,13 +115,13 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, StateStore annot
   }
 
   /** Removes the recorded throttle, if there is one. */
-  public void lift(ReplicaAdmin replicas) {
-    lift(replicas, annotations.read(StateField.THROTTLED));
+  public void lift(ClusterAdmin admin) {
+    lift(admin, annotations.read(StateField.THROTTLED));
   }
 
-  private void lift(ReplicaAdmin replicas, Set<String> throttled) {
+  private void lift(ClusterAdmin admin, Set<String> throttled) {
     if (!throttled.isEmpty()) {
-      replicas.unthrottle(throttled);
+      admin.unthrottle(throttled);
       annotations.write(StateField.THROTTLED, Set.of());
     }
   }

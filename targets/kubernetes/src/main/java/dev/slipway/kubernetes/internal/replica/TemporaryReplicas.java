@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * annotations, so that the next deployment removes them if this one is interrupted.
  */
 public record TemporaryReplicas(
-    ReplicaAdmin replicas, ReplicationThrottle throttle, ProgressTracker tracker) {
+    ClusterAdmin admin, ReplicationThrottle throttle, ProgressTracker tracker) {
   /**
    * Adds the replicas, and returns when they are in sync.
    *
@@ -33,7 +33,7 @@ public record TemporaryReplicas(
    *     registered
    */
   public void add(List<Integer> brokers) {
-    Map<Integer, String> serving = replicas.racks();
+    Map<Integer, String> serving = admin.racks();
     List<PartitionReplicas> alone = single(brokers);
     alone.stream()
         .filter(partition -> !serving.containsKey(partition.brokers().get(0)))
@@ -55,7 +55,7 @@ public record TemporaryReplicas(
             StateField.SECOND_COPIES,
             alone.stream().map(SecondCopies::of).collect(Collectors.toSet()));
     throttle.place(
-        replicas,
+        admin,
         doubled(alone, serving),
         tracker,
         left ->
@@ -76,7 +76,7 @@ public record TemporaryReplicas(
 
   /** Returns the partitions that {@link #add} copies. */
   public List<PartitionReplicas> single(List<Integer> brokers) {
-    return replicas.assignments().stream()
+    return admin.assignments().stream()
         .filter(partition -> partition.brokers().size() == 1 && !partition.isOfProbes())
         // A partition whose only broker was removed can't be copied.
         .filter(partition -> brokers.contains(partition.brokers().get(0)))
@@ -88,7 +88,7 @@ public record TemporaryReplicas(
     Set<SecondCopy> noted = throttle.annotations().read(StateField.SECOND_COPIES);
     return noted.isEmpty()
         ? List.of()
-        : replicas.assignments().stream()
+        : admin.assignments().stream()
             .flatMap(partition -> SecondCopies.alone(partition, noted).stream())
             .toList();
   }
@@ -108,7 +108,7 @@ public record TemporaryReplicas(
     }
     List<PartitionReplicas> moves = existing();
     throttle.place(
-        replicas,
+        admin,
         moves,
         tracker,
         left ->

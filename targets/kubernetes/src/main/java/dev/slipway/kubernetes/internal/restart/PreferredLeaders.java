@@ -16,9 +16,9 @@ final class PreferredLeaders {
 
   static void restoreAfter(Runnable restart, NodePlan broker, ClusterAdmin admin) {
     List<PartitionReplicas> led = new ArrayList<>();
-    attempt(broker, () -> led.addAll(admin.replicas().ledBy(broker.id())));
+    attempt(broker, () -> led.addAll(admin.ledBy(broker.id())));
     restart.run();
-    attempt(broker, () -> admin.replicas().lead(led));
+    attempt(broker, () -> admin.electPreferred(led));
   }
 
   /**

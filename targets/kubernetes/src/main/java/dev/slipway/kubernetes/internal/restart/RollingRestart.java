@@ -213,7 +213,7 @@ public final class RollingRestart {
       return Set.of();
     }
     try (ClusterAdmin admin = access.admin()) {
-      running.retainAll(admin.replicas().racks().keySet());
+      running.retainAll(admin.racks().keySet());
       return running;
     } catch (IllegalStateException brokersUnavailable) {
       // Without a response, each of them may be in use.
@@ -234,7 +234,7 @@ public final class RollingRestart {
     }
     try (ClusterAdmin admin = access.admin()) {
       return admin.whyNotRestart(node.id()).isEmpty()
-          && !RestartRules.hasOnlyReplica(node, admin.replicas().partitions());
+          && !RestartRules.hasOnlyReplica(node, admin.partitions());
     } catch (IllegalStateException brokersUnavailable) {
       return false;
     }

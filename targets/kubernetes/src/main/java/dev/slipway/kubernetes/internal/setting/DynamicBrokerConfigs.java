@@ -273,7 +273,7 @@ public final class DynamicBrokerConfigs {
   }
 
   private List<Integer> running() {
-    return plan.brokerIds().stream().filter(admin.replicas().racks()::containsKey).toList();
+    return plan.brokerIds().stream().filter(admin.racks()::containsKey).toList();
   }
 
   private Map<Integer, Map<String, SettingInForce>> inForce(Map<String, String> files) {

@@ -41,7 +41,7 @@ public final class KeptSettings {
 
   private Retentions running() {
     if (running == null) {
-      Set<Integer> brokers = admin.replicas().racks().keySet();
+      Set<Integer> brokers = admin.racks().keySet();
       if (brokers.isEmpty()) {
         String reason = "no broker is registered";
         throw new BrokersUnavailableException(reason, new TimeoutException(reason));

@@ -52,7 +52,7 @@ public final class RunningVersions {
   private static Map<Integer, BrokerProtocol> protocols(ClusterAdmin admin) {
     Map<Integer, BrokerProtocol> protocols = new TreeMap<>();
     admin
-        .settings(Set.of(BrokerProtocol.SETTING), admin.replicas().racks().keySet())
+        .settings(Set.of(BrokerProtocol.SETTING), admin.racks().keySet())
         .forEach((id, settings) ->
             settings
                 .values()

@@ -46,7 +46,7 @@ public final class SecondCopies {
     if (topics.isEmpty()) {
       return;
     }
-    admin.replicas().assignments().stream()
+    admin.assignments().stream()
         .filter(partition -> topics.contains(partition.topic()))
         .collect(
             Collectors.groupingBy(

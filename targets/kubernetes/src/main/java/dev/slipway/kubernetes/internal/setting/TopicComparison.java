@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicRequests;
@@ -128,22 +127,8 @@ public record TopicComparison(
    * @throws IllegalStateException if Kafka refuses a change, or doesn't respond within the limit
    */
   public void apply(ClusterAdmin admin, Duration limit) {
-    if (deltas.isEmpty()) {
-      return;
+    if (!deltas.isEmpty()) {
+      admin.changeTopics(requests(), limit);
     }
-    TopicRequests requests = requests();
-    if (admin instanceof ExtendedAdmin own) {
-      own.changeTopics(requests, limit);
-      return;
-    }
-    // The admin of another provider takes only whole plans.
-    if (!requests.settings().isEmpty()) {
-      admin.configureTopics(requests.settings());
-    }
-    Set<String> others = requests.moved();
-    others.addAll(requests.partitions().keySet());
-    requests.created().forEach(topic -> others.add(topic.name()));
-    admin.ensureTopics(
-        selection.topics().stream().filter(topic -> others.contains(topic.name())).toList(), limit);
   }
 }

@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -124,16 +123,15 @@ final class BrokerDecommission {
   }
 
   private Transfer check(ClusterAdmin admin, BrokerVolumes volumes) {
-    ReplicaAdmin replicas = admin.replicas();
     BrokerDrain drain = drainOf(scaling.leaving());
-    List<PartitionReplicas> partitions = replicas.assignments();
+    List<PartitionReplicas> partitions = admin.assignments();
     List<PartitionReplicas> lasting =
-        new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions);
-    drain.check(replicas, lasting);
+        new TemporaryReplicas(admin, throttle, tracker).asBefore(partitions);
+    drain.check(admin, lasting);
     if (losesRecords) {
       drain.requireNoRecords(partitions);
     }
-    Transfer transfer = volumes.transfer(admin, lasting, drain.moves(lasting, replicas.racks()));
+    Transfer transfer = volumes.transfer(admin, lasting, drain.moves(lasting, admin.racks()));
     drain.requireSpace(transfer);
     return transfer;
   }
@@ -145,23 +143,22 @@ final class BrokerDecommission {
    */
   void drain() {
     sendRequests(admin -> {
-      ReplicaAdmin replicas = admin.replicas();
-      new TemporaryReplicas(replicas, throttle, tracker).remove();
+      new TemporaryReplicas(admin, throttle, tracker).remove();
       AddedReplicas.lowerMinimum(there, next, admin, tracker);
       List<Integer> leaving = scaling.leaving();
       dead.addAll(leaving);
-      dead.removeAll(replicas.racks().keySet());
+      dead.removeAll(admin.racks().keySet());
       throttle
           .annotations()
           .write(
               StateField.LEAVING,
               Stream.concat(gone().stream(), leaving.stream()).collect(Collectors.toSet()));
-      List<PartitionReplicas> moves = moves(replicas.assignments(), replicas.racks(), leaving);
+      List<PartitionReplicas> moves = moves(admin.assignments(), admin.racks(), leaving);
       DrainMoves recorded = new DrainMoves(throttle.annotations());
       do {
         recorded.add(moves);
         throttle.place(
-            replicas,
+            admin,
             moves,
             tracker,
             left ->
@@ -172,11 +169,11 @@ final class BrokerDecommission {
                         + ": "
                         + Quantities.count(left, "partition")
                         + " left"));
-        moves = moves(replicas.assignments(), replicas.racks(), leaving);
+        moves = moves(admin.assignments(), admin.racks(), leaving);
       } while (!moves.isEmpty());
       recorded.forget();
       List<Integer> serving = new ArrayList<>(leaving);
-      serving.retainAll(replicas.racks().keySet());
+      serving.retainAll(admin.racks().keySet());
       // These brokers have no records any more.
       target
           .admission()
@@ -263,9 +260,8 @@ final class BrokerDecommission {
    */
   private void unregister(List<Integer> leaving, KubernetesAccess access) {
     try (ClusterAdmin admin = access.admin()) {
-      ReplicaAdmin replicas = admin.replicas();
       Map<Boolean, List<PartitionReplicas>> gone =
-          replicas.assignments().stream()
+          admin.assignments().stream()
               .collect(
                   Collectors.partitioningBy(partition -> leaving.containsAll(partition.brokers())));
       if (!gone.getOrDefault(true, List.of()).isEmpty()) {
@@ -277,14 +273,14 @@ final class BrokerDecommission {
                     .collect(Collectors.joining(", ")));
       }
       throttle.place(
-          replicas,
-          moves(gone.getOrDefault(false, List.of()), replicas.racks(), leaving),
+          admin,
+          moves(gone.getOrDefault(false, List.of()), admin.racks(), leaving),
           tracker,
           left -> {});
       tracker.whenBrokersRespond(
           "drain",
           () -> {
-            leaving.forEach(replicas::forget);
+            leaving.forEach(admin::unregister);
             return true;
           });
       throttle.annotations().write(StateField.LEAVING, Set.of());

@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.plan.BrokerPlan;
@@ -237,17 +236,7 @@ public final class ClusterInspection implements AutoCloseable {
   <T> Optional<T> read(Kind part, Function<ClusterAdmin, T> reader) {
     return once(Connection.class, () -> new Connection(started().flatMap(this::connect)))
         .admin()
-        .flatMap(admin -> attempt(part, () -> inTurn(admin, reader)));
-  }
-
-  /** Lets one step at a time use the admin of another provider, which needn't be thread-safe. */
-  private static <T> T inTurn(ClusterAdmin admin, Function<ClusterAdmin, T> reader) {
-    if (admin instanceof ExtendedAdmin) {
-      return reader.apply(admin);
-    }
-    synchronized (admin) {
-      return reader.apply(admin);
-    }
+        .flatMap(admin -> attempt(part, () -> reader.apply(admin)));
   }
 
   private Optional<ClusterAdmin> connect(ClusterPlan running) {

@@ -275,7 +275,7 @@ public final class ListenerUpdater {
     ReplicationThrottle throttle = ReplicationThrottle.of(target);
     if (throttle.isRecorded()) {
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-        sendRequests(access, admin -> throttle.lift(admin.replicas()));
+        sendRequests(access, admin -> throttle.lift(admin));
       } catch (IllegalStateException e) {
         tracker.report(
             "delete",

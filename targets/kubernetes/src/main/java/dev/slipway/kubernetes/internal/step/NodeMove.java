@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
@@ -82,11 +81,7 @@ final class NodeMove implements VolumeReplacement {
 
   /** Reads the partitions that the decisions about a broker need. */
   static MoveSafety safety(ClusterAdmin admin, boolean withSizes) {
-    if (!(admin instanceof ExtendedAdmin own)) {
-      throw new IllegalStateException(
-          "only the ClusterAdmin of dev.slipway:slipway-verify can check a move to other volumes");
-    }
-    return new MoveSafety(own.partitionsInSync(withSizes));
+    return new MoveSafety(admin.partitionsInSync(withSizes));
   }
 
   /** Checks whether a claim hasn't been replaced. */
@@ -183,7 +178,7 @@ final class NodeMove implements VolumeReplacement {
     List<PartitionReplicas> single = temporary(admin).single(List.of(broker.id()));
     Transfer transfer =
         BrokerVolumes.read(context().client(), rollout.plan())
-            .transfer(admin, single, TemporaryReplicas.doubled(single, admin.replicas().racks()));
+            .transfer(admin, single, TemporaryReplicas.doubled(single, admin.racks()));
     transfer.unchecked().ifPresent(text -> context().tracker().warn("volumes", text));
     require(broker, VolumeMoveCheck.whyNoSpace(transfer, safety.onlyOn(broker.id())));
   }
@@ -216,7 +211,7 @@ final class NodeMove implements VolumeReplacement {
               admin -> {
                 MoveSafety safety = safety(admin, true);
                 requireSpace(node, admin, safety);
-                rollout.throttle().set(admin.replicas(), safety.topics(node.id()));
+                rollout.throttle().set(admin, safety.topics(node.id()));
               });
     }
     delete(node, pod);
@@ -249,14 +244,14 @@ final class NodeMove implements VolumeReplacement {
   }
 
   private TemporaryReplicas temporary(ClusterAdmin admin) {
-    return new TemporaryReplicas(admin.replicas(), rollout.throttle(), context().tracker());
+    return new TemporaryReplicas(admin, rollout.throttle(), context().tracker());
   }
 
   @Override
   public void copy(NodePlan node, Runnable restart) {
     if (isOfBrokers() && rollout.throttle().perSecond().isPresent()) {
       rollout.withAllBrokers(admin ->
-          rollout.throttle().set(admin.replicas(), safety(admin, false).topics(node.id())));
+          rollout.throttle().set(admin, safety(admin, false).topics(node.id())));
     }
     try {
       restart.run();
@@ -279,7 +274,7 @@ final class NodeMove implements VolumeReplacement {
       rollout.setTopics(Optional.empty());
       rollout.withAllBrokers(admin -> {
         temporary(admin).remove();
-        rollout.throttle().lift(admin.replicas());
+        rollout.throttle().lift(admin);
       });
     }
     context()
@@ -376,7 +371,7 @@ final class NodeMove implements VolumeReplacement {
             () -> {
               try (ClusterAdmin admin = rollout.access().admin()) {
                 return Optional.of("its broker doesn't stop")
-                    .filter(reason -> admin.replicas().racks().containsKey(broker.id()));
+                    .filter(reason -> admin.racks().containsKey(broker.id()));
               } catch (IllegalStateException e) {
                 return Optional.of(String.valueOf(e.getMessage()));
               }

@@ -159,7 +159,7 @@ record PreRestartActions(
           });
     }
     if (singleReplicas) {
-      new TemporaryReplicas(admin.replicas(), throttle, tracker).add(access.plan().brokerIds());
+      new TemporaryReplicas(admin, throttle, tracker).add(access.plan().brokerIds());
     }
   }
 

@@ -146,8 +146,8 @@ final class RemoveObsoleteObjects implements DeploymentStep {
         try (ClusterAdmin admin = access.admin()) {
           // While a replica is being moved, the one from which it is copied may be the only
           // one.
-          admin.replicas().place(List.of(), Duration.ZERO, left -> {});
-          List<PartitionReplicas> partitions = admin.replicas().partitions();
+          admin.place(List.of(), Duration.ZERO, left -> {});
+          List<PartitionReplicas> partitions = admin.partitions();
           full.removeIf(claim ->
               UnusedVolumes.isEmpty(
                   claim, NodeLayout.of(access.plan().spec(), NodeRole.BROKER), partitions));

@@ -44,7 +44,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
               NotCompared.Kind.INTERRUPTED_TOPICS,
               admin ->
                   new TemporaryReplicas(
-                          admin.replicas(), cluster.throttle(), cluster.context().tracker())
+                          admin, cluster.throttle(), cluster.context().tracker())
                       .single(cluster.running().orElseThrow().brokerIds()))
           .orElse(List.of())
           .stream()
@@ -86,7 +86,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
     if (!rollout.annotations().read(StateField.SECOND_COPIES).isEmpty()) {
       rollout.setTopics(Optional.empty());
       rollout.withAllBrokers(admin ->
-          new TemporaryReplicas(admin.replicas(), rollout.throttle(), rollout.context().tracker())
+          new TemporaryReplicas(admin, rollout.throttle(), rollout.context().tracker())
               .remove());
     }
   }

@@ -37,7 +37,7 @@ final class RemoveThrottle implements DeploymentStep {
   public void run(Rollout rollout) {
     ReplicationThrottle throttle = rollout.throttle();
     if (throttle.isRecorded()) {
-      rollout.withAllBrokers(admin -> throttle.lift(admin.replicas()));
+      rollout.withAllBrokers(admin -> throttle.lift(admin));
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.credential.CertificateExpiry;
@@ -224,10 +223,7 @@ public final class SecurityUpdater {
   /** Sets the stored passwords of some users, and waits for no broker. */
   void setPasswords(Set<String> names, KubernetesAccess access) {
     try (ClusterAdmin admin = access.admin()) {
-      if (!(admin instanceof ExtendedAdmin own)) {
-        throw new IllegalStateException("the admin client isn't that of slipway-verify");
-      }
-      own.setPasswords(annotations.admission().restrict(beginChange(access)), names);
+      admin.setPasswords(annotations.admission().restrict(beginChange(access)), names);
     }
   }
 

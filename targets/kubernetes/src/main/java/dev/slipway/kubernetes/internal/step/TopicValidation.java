@@ -44,7 +44,7 @@ public final class TopicValidation {
   /** Returns the refusals that would remain when all planned brokers run. */
   static List<TopicRefusal> refusals(TopicRequests requests, ClusterAdmin admin) {
     // With ZooKeeper, Kafka checks nothing else of a topic for which too few brokers run.
-    int running = admin.replicas().racks().size();
+    int running = admin.racks().size();
     List<TopicPlan> fitting =
         requests.created().stream()
             .map(topic ->

@@ -48,7 +48,7 @@ final class UpdateRunningBrokers implements DeploymentStep {
       if (throttle.perSecond().isEmpty()
           && !new DrainMoves(throttle.annotations()).areRecorded()
           && admin.whyNotComplete(deployed.brokers().size()).isEmpty()) {
-        throttle.lift(admin.replicas());
+        throttle.lift(admin);
       }
     } catch (IllegalStateException e) {
       context

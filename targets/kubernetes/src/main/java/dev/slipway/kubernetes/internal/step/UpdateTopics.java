@@ -182,7 +182,7 @@ final class UpdateTopics implements DeploymentStep {
     if (moved.isEmpty()) {
       apply.run();
     } else {
-      rollout.throttle().keep(admin.replicas(), moved, apply);
+      rollout.throttle().keep(admin, moved, apply);
       tracker.beginAnew();
     }
     TopicSettings.forgetRemovedSettings(plan, notes);
@@ -220,7 +220,7 @@ final class UpdateTopics implements DeploymentStep {
   private static void reportLeaderless(ClusterAdmin admin, ProgressTracker tracker) {
     List<PartitionReplicas> partitions =
         Deadline.exact(ELECTION)
-            .poll(Duration.ofMillis(500), admin.replicas()::leaderless, List::isEmpty);
+            .poll(Duration.ofMillis(500), admin::leaderless, List::isEmpty);
     if (!partitions.isEmpty()) {
       tracker.warn(
           "partitions",

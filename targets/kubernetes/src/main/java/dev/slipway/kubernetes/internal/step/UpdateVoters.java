@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -44,10 +43,10 @@ final class UpdateVoters implements DeploymentStep {
     }
     List<VoterPlan> planned = cluster.plan().voters();
     List<VoterPlan> stored = running.get().voters();
-    ExtendedAdmin.VoterChanges changes =
+    ClusterAdmin.VoterChanges changes =
         cluster
-            .read(NotCompared.Kind.QUORUM, admin -> read(admin, planned))
-            .orElse(new ExtendedAdmin.VoterChanges(only(stored, planned), only(planned, stored)));
+            .read(NotCompared.Kind.QUORUM, admin -> admin.voterChanges(planned))
+            .orElse(new ClusterAdmin.VoterChanges(only(stored, planned), only(planned, stored)));
     return Work.of(
             Kind.SETTINGS,
             "the quorum",
@@ -56,13 +55,6 @@ final class UpdateVoters implements DeploymentStep {
                     items(Action.CREATE, changes.joining(), ChangeReason.JOINS_QUORUM))
                 .toList())
         .and(Work.of(Kind.OBJECTS, "for the quorum", files(cluster.difference())));
-  }
-
-  private static ExtendedAdmin.VoterChanges read(ClusterAdmin admin, List<VoterPlan> planned) {
-    if (admin instanceof ExtendedAdmin own) {
-      return own.voterChanges(planned);
-    }
-    throw new IllegalStateException("the admin client isn't that of slipway-verify");
   }
 
   private static List<Integer> only(List<VoterPlan> some, List<VoterPlan> others) {

@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.admin.ExtendedAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
@@ -118,12 +117,12 @@ public final class WriteAdmission implements KafkaAdmission {
 
   /** Returns an admin client whose changing requests are subject to this admission. */
   public ClusterAdmin admin(ClusterAdmin opened) {
-    return opened instanceof KafkaAdmission.Client client ? client.subjectTo(this) : opened;
+    return opened.subjectTo(this);
   }
 
   /** Returns such a client, which also waits for no response for longer than a limit. */
   public ClusterAdmin admin(ClusterAdmin opened, Timeout limit) {
-    return admin(opened instanceof ExtendedAdmin own ? own.limitedTo(limit) : opened);
+    return admin(opened.limitedTo(limit));
   }
 
   /** Runs the method of a plug-in that changes the configuration of its mesh, as one request. */

@@ -24,7 +24,7 @@ class WaitingForBrokersTest {
   @Test
   void reportsLastFailureAtTimeout() {
     assertThatThrownBy(() ->
-            RegisteredBrokers.await("c", 3, new FailingClusterAdmin(9, REASON), shortTracker()))
+            RegisteredBrokers.await("c", 3, new FailingClusterAdmin(9, REASON).client(), shortTracker()))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContainingAll("Cluster 'c'", REASON);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
@@ -44,11 +44,11 @@ class ReplicationThrottleTest {
           KubernetesFacts.builder().build());
 
   private final List<String> calls = new ArrayList<>();
-  private final ReplicaAdmin replicaAdmin =
-      (ReplicaAdmin)
+  private final ClusterAdmin replicaAdmin =
+      (ClusterAdmin)
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
-              new Class<?>[] {ReplicaAdmin.class},
+              new Class<?>[] {ClusterAdmin.class},
               (proxy, method, arguments) -> {
                 calls.add(method.getName() + Arrays.toString(arguments));
                 return null;

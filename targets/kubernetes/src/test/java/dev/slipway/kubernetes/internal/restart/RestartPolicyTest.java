@@ -34,7 +34,7 @@ class RestartPolicyTest {
   @Test
   void retriesUntilControllerIsKnown() {
     try (RestartPolicy policy =
-        new BrokerRestartPolicy(new FailingClusterAdmin(2, REQUEST_FAILED), false)) {
+        new BrokerRestartPolicy(new FailingClusterAdmin(2, REQUEST_FAILED).client(), false)) {
       assertThat(last(policy, messages::add)).isEqualTo(7);
     }
     assertThat(messages).containsExactly(REQUEST_FAILED, REQUEST_FAILED);
@@ -43,7 +43,7 @@ class RestartPolicyTest {
   @Test
   void failsWithoutResponseFromBrokers() {
     try (RestartPolicy policy =
-        new BrokerRestartPolicy(new FailingClusterAdmin(9, REQUEST_FAILED), false)) {
+        new BrokerRestartPolicy(new FailingClusterAdmin(9, REQUEST_FAILED).client(), false)) {
       assertThatThrownBy(() -> last(policy, RestartPolicyTest::giveUp)).hasMessage(REQUEST_FAILED);
     }
   }
@@ -51,7 +51,7 @@ class RestartPolicyTest {
   @Test
   void delaysRestartOfRequiredBroker() {
     FailingClusterAdmin admin = new FailingClusterAdmin(1, "partition p");
-    try (RestartPolicy policy = new BrokerRestartPolicy(admin, false)) {
+    try (RestartPolicy policy = new BrokerRestartPolicy(admin.client(), false)) {
       assertThat(policy.whyNotNow(BROKER)).contains("broker 4: partition p");
       assertThat(policy.whyNotNow(BROKER)).isEmpty();
     }
@@ -179,7 +179,7 @@ class RestartPolicyTest {
   @Test
   void restartsCombinedNodeOnlyIfBothRolesAllowIt() {
     FailingClusterAdmin admin = new FailingClusterAdmin(1, "partition p");
-    BrokerRestartPolicy brokers = new BrokerRestartPolicy(admin, true);
+    BrokerRestartPolicy brokers = new BrokerRestartPolicy(admin.client(), true);
 
     assertThat(
             new CombinedRestartPolicy(controllers(List.of(1), List.of()), brokers)
@@ -207,14 +207,14 @@ class RestartPolicyTest {
           }
         };
 
-    assertThat(new BrokerRestartPolicy(admin, true).whyNotNow(BROKER)).contains("behind");
+    assertThat(new BrokerRestartPolicy(admin.client(), true).whyNotNow(BROKER)).contains("behind");
 
-    assertThat(new BrokerRestartPolicy(admin, false).whyNotNow(BROKER)).isEmpty();
+    assertThat(new BrokerRestartPolicy(admin.client(), false).whyNotNow(BROKER)).isEmpty();
 
     // Each restart begins the wait again.
     Deque<Deadline> waits =
         new ArrayDeque<>(List.of(Deadline.exact(Duration.ZERO), Deadline.never()));
-    RestartPolicy policy = new BrokerRestartPolicy(admin, true, waits::pop);
+    RestartPolicy policy = new BrokerRestartPolicy(admin.client(), true, waits::pop);
     assertThat(policy.whyNotNow(BROKER)).isEmpty();
     assertThat(policy.whyNotNow(BROKER)).isEmpty();
     policy.restart(BROKER, () -> {});

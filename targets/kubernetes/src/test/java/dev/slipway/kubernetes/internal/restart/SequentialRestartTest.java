@@ -73,7 +73,7 @@ class SequentialRestartTest {
             node -> {})
         .restartAll(
             List.of(broker(6), broker(7), broker(8)),
-            new BrokerRestartPolicy(new FailingClusterAdmin(0, REASON), false),
+            new BrokerRestartPolicy(new FailingClusterAdmin(0, REASON).client(), false),
             () -> {},
             node -> restarted.add(node.name()));
 
@@ -106,7 +106,7 @@ class SequentialRestartTest {
     new SequentialRestart("orders", tracker)
         .restartAll(
             Stream.of(ids).map(SequentialRestartTest::broker).toList(),
-            new BrokerRestartPolicy(admin, false),
+            new BrokerRestartPolicy(admin.client(), false),
             () -> {},
             node -> restarted.add(node.name()));
   }

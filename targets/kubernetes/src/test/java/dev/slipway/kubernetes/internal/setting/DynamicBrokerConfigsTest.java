@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -13,7 +12,6 @@ import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -85,14 +83,14 @@ class DynamicBrokerConfigsTest {
   private static DynamicBrokerConfigs dynamicConfigs(FakeBrokers brokers) {
     return new DynamicBrokerConfigs(
         PLAN,
-        brokers,
+        brokers.client(),
         new ProgressTracker(
             ClusterRef.NONE, Deadline.exact(Duration.ofSeconds(20)), progress -> {}),
         Duration.ofMillis(100));
   }
 
   /** Brokers that accept at most twice their number of threads. The first one gets the request. */
-  private static final class FakeBrokers extends FailingClusterAdmin {
+  public static final class FakeBrokers extends FailingClusterAdmin {
     private final List<Integer> threads;
     private final Map<String, String> dynamicSettings = new TreeMap<>();
 
@@ -101,7 +99,6 @@ class DynamicBrokerConfigsTest {
       this.threads = List.of(threads);
     }
 
-    @Override
     public void changeAll(Map<String, Optional<String>> settings, Duration timeout) {
       if (settings
           .getOrDefault(THREADS, Optional.empty())
@@ -115,23 +112,16 @@ class DynamicBrokerConfigsTest {
               text -> dynamicSettings.put(name, text), () -> dynamicSettings.remove(name)));
     }
 
-    /** Returns requests that only know which brokers are registered. */
-    @Override
-    public ReplicaAdmin replicas() {
-      Map<Integer, String> racks =
-          IntStream.range(0, threads.size()).boxed().collect(Collectors.toMap(id -> id, id -> ""));
-      return (ReplicaAdmin)
-          Proxy.newProxyInstance(
-              getClass().getClassLoader(),
-              new Class<?>[] {ReplicaAdmin.class},
-              (proxy, method, arguments) -> racks);
+    public Map<Integer, String> racks() {
+      return IntStream.range(0, threads.size())
+          .boxed()
+          .collect(Collectors.toMap(id -> id, id -> ""));
     }
 
     private boolean accepts(int broker, String wanted) {
       return Integer.parseInt(wanted) <= 2 * threads.get(broker);
     }
 
-    @Override
     public Map<Integer, Map<String, SettingInForce>> settings(
         Collection<String> keys, Collection<Integer> brokers) {
       Map<Integer, Map<String, SettingInForce>> settings = new TreeMap<>();

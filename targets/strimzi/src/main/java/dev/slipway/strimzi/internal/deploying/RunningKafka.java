@@ -3,7 +3,6 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
@@ -137,14 +136,14 @@ record RunningKafka(
   private void drain(StrimziAccess brokers, boolean moves) {
     try (ClusterAdmin admin = brokers.admin(target)) {
       BrokerDrain drain = new BrokerDrain(difference.plan(), difference.leavingBrokers(), Set.of());
-      List<PartitionReplicas> partitions = admin.replicas().assignments();
-      drain.check(admin.replicas(), partitions);
+      List<PartitionReplicas> partitions = admin.assignments();
+      drain.check(admin, partitions);
       Transfer transfer =
-          volumes().transfer(admin, partitions, drain.moves(partitions, admin.replicas().racks()));
+          volumes().transfer(admin, partitions, drain.moves(partitions, admin.racks()));
       drain.requireSpace(transfer);
       transfer.unchecked().ifPresent(text -> tracker.warn("drain", text));
       if (moves) {
-        drain(drain, admin.replicas());
+        drain(drain, admin);
       }
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new NotReadyException(
@@ -168,7 +167,7 @@ record RunningKafka(
           difference.plan(),
           brokers -> {
             try (ClusterAdmin admin = brokers.admin(target)) {
-              removed.forEach(admin.replicas()::forget);
+              removed.forEach(admin::unregister);
             } catch (IllegalStateException | IllegalArgumentException e) {
               tracker.report(
                   "drain",
@@ -247,20 +246,20 @@ record RunningKafka(
   /**
    * Moves all partitions away, also those of new topics. The operator removes only empty brokers.
    */
-  private void drain(BrokerDrain drain, ReplicaAdmin replicas) {
-    List<PartitionReplicas> moves = drain.moves(replicas.partitions(), replicas.racks());
+  private void drain(BrokerDrain drain, ClusterAdmin admin) {
+    List<PartitionReplicas> moves = drain.moves(admin.partitions(), admin.racks());
     String leaving =
         (drain.leaving().size() == 1 ? "broker " : "brokers ")
             + ShortList.of(List.copyOf(drain.leaving()), 10);
     while (!moves.isEmpty()) {
-      replicas.place(
+      admin.place(
           moves,
           tracker.limit(),
           left -> {
             tracker.beginAnew();
             tracker.report("drain", "moving partitions off " + leaving + "; remaining: " + left);
           });
-      moves = drain.moves(replicas.partitions(), replicas.racks());
+      moves = drain.moves(admin.partitions(), admin.racks());
     }
     tracker.report("drain", "all partitions are moved off " + leaving);
   }

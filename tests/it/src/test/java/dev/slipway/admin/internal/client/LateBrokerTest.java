@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.replica.ReplicaAdmin;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Until;
@@ -34,7 +33,7 @@ class LateBrokerTest {
       DescribeTopicsResult before = admin.describeTopics(List.of("moved"));
       before.allTopicNames().get();
       AtomicInteger late = new AtomicInteger();
-      ReplicaAdmin replicas =
+      KafkaReplicaAdmin replicas =
           new KafkaReplicaAdmin(
               KafkaRequests.of(answeringFirst(late, "describeTopics", before, admin)));
       PartitionReplicas there = new PartitionReplicas("moved", 0, List.of(1), 0);

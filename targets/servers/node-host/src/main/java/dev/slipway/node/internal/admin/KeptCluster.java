@@ -55,8 +55,8 @@ public final class KeptCluster implements AutoCloseable {
    */
   public String[] listReplicas() {
     new PartitionAwaiter(client).partitions();
-    Set<String> withOwnMinimum = admin.replicas().withOwnMinimum();
-    return admin.replicas().partitions().stream()
+    Set<String> withOwnMinimum = admin.withOwnMinimum();
+    return admin.partitions().stream()
         .flatMap(partition ->
             Stream.of(
                 partition.topic(),
@@ -159,7 +159,7 @@ public final class KeptCluster implements AutoCloseable {
   }
 
   private List<Integer> brokersWithout(String name, String value) {
-    return admin.settings(List.of(name), admin.replicas().racks().keySet()).entrySet().stream()
+    return admin.settings(List.of(name), admin.racks().keySet()).entrySet().stream()
         .filter(broker ->
             broker.getValue().values().stream().noneMatch(setting -> setting.value().equals(value)))
         .map(Map.Entry::getKey)
