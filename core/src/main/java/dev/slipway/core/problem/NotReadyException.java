@@ -2,9 +2,7 @@ package dev.slipway.core.problem;
 
 import dev.slipway.core.internal.text.ShortList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * An exception for clusters or nodes that don't start, or that don't reach another expected state
@@ -50,10 +48,7 @@ public final class NotReadyException extends ProvisioningException {
 
   @Override
   public FailureCode code() {
-    return Stream.iterate(getCause(), Objects::nonNull, Throwable::getCause)
-            .anyMatch(RequestRefusedException.class::isInstance)
-        ? FailureCode.KAFKA_REFUSED
-        : code;
+    return code;
   }
 
   /** Returns the known facts about each affected node. */

@@ -1,6 +1,7 @@
 package dev.slipway.core.security;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
@@ -13,6 +14,7 @@ import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -219,7 +221,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
                 .toList(),
             false);
     if (!errors.isEmpty()) {
-      throw new IllegalStateException(String.join("; ", errors));
+      throw new IncompleteOperationException(String.join("; ", errors));
     }
   }
 
@@ -243,7 +245,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
     settings.forEach((broker, paths) -> {
       try {
         admin.change(broker, paths, RESPONSE);
-      } catch (IllegalStateException e) {
+      } catch (KafkaRequestException e) {
         errors.add(String.valueOf(e.getMessage()));
       }
     });

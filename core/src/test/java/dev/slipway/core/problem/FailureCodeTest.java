@@ -2,10 +2,12 @@ package dev.slipway.core.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +19,10 @@ class FailureCodeTest {
   }
 
   @Test
-  void findsRefusalAmongCauses() {
-    Exception refusal =
-        new IllegalStateException("settings", new RequestRefusedException("denied"));
-
-    assertThat(new NotReadyException("late", List.of()).code()).isEqualTo(FailureCode.TIMED_OUT);
-    assertThat(new NotReadyException("late", List.of(), refusal).code())
-        .isEqualTo(FailureCode.KAFKA_REFUSED);
+  void hasCodeOfEachFailedRequest() {
+    assertThat(new RequestRefusedException("denied").code()).isEqualTo(FailureCode.KAFKA_REFUSED);
+    assertThat(new BrokersUnavailableException("late", new TimeoutException()).code())
+        .isEqualTo(FailureCode.TIMED_OUT);
+    assertThat(new IncompleteOperationException("moving").code()).isEqualTo(FailureCode.TIMED_OUT);
   }
 }

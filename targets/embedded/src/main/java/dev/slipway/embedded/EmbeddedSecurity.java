@@ -13,7 +13,7 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.VerificationReport;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.ClientLogin;
@@ -69,9 +69,9 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
       if (isKept) {
         new CertificateReloader(plan, this, admin).deleteStoredPaths();
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "The ACLs, passwords and quotas of cluster '"
               + plan.cluster().name()
               + "' can't be set: "

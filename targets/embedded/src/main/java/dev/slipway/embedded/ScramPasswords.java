@@ -12,8 +12,8 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.security.ClientLogin;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,9 +67,9 @@ record ScramPasswords(ClusterPlan plan, Deadline limit) {
           admin.changePasswords(mechanism, changes);
         }
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          e instanceof RequestRefusedException ? FailureCode.KAFKA_REFUSED : FailureCode.TIMED_OUT,
+          e.code(),
           "The SCRAM passwords of cluster '" + plan.name() + "' can't be set: " + e.getMessage(),
           List.of(),
           e);

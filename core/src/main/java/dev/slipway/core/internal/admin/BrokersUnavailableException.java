@@ -1,9 +1,11 @@
 package dev.slipway.core.internal.admin;
 
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 /**
  * Thrown if brokers don't respond to a request in time. The request can be repeated.
  */
-public final class BrokersUnavailableException extends IllegalStateException {
+public final class BrokersUnavailableException extends KafkaRequestException {
   private static final long serialVersionUID = 1L;
 
   /**
@@ -14,5 +16,10 @@ public final class BrokersUnavailableException extends IllegalStateException {
    */
   public BrokersUnavailableException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.TIMED_OUT;
   }
 }

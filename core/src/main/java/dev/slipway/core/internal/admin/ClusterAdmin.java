@@ -13,7 +13,9 @@ import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access.Door;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
+import dev.slipway.core.problem.RequestRefusedException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -29,8 +31,14 @@ import java.util.function.Supplier;
  * The administrative requests to a running cluster. Several threads may read at the same time, but
  * only one may make changes.
  *
- * <p>A method throws an {@link IllegalStateException} if Kafka refuses a request or doesn't
- * respond, unless it returns a reason or ignores failures.
+ * <p>A method throws a {@link KafkaRequestException}, unless it returns a reason or ignores
+ * failures:
+ *
+ * <ul>
+ *   <li>a {@link RequestRefusedException} if Kafka refuses a request;
+ *   <li>a {@link BrokersUnavailableException} if a response is missing;
+ *   <li>an {@link IncompleteOperationException} for any other reason.
+ * </ul>
  */
 public interface ClusterAdmin extends AutoCloseable {
 
@@ -163,7 +171,7 @@ public interface ClusterAdmin extends AutoCloseable {
    * Makes all changes of topics that are possible, and then throws the problems of the others. A
    * new topic that a client has created first gets its planned values.
    *
-   * @throws IllegalStateException if Kafka refuses a change, or replicas still move at the limit
+   * @throws KafkaRequestException if Kafka refuses a change, or replicas still move at the limit
    */
   void changeTopics(TopicRequests requests, Duration limit);
 
@@ -171,7 +179,7 @@ public interface ClusterAdmin extends AutoCloseable {
    * Creates missing topics, and adds missing partitions, replicas and settings to existing ones.
    * Nothing is removed except replicas, and these only if a topic specifies fewer.
    *
-   * @throws IllegalStateException if Kafka refuses a change, a topic has more partitions than
+   * @throws KafkaRequestException if Kafka refuses a change, a topic has more partitions than
    *     specified, or replicas are still being moved; the message lists all such topics
    */
   void ensureTopics(List<TopicPlan> topics, Duration timeout);
@@ -247,7 +255,7 @@ public interface ClusterAdmin extends AutoCloseable {
    *
    * @param limit the longest time in which no partition arrives and the remaining bytes don't fall
    * @param left receives the number of partitions that are still being moved, after each progress
-   * @throws IllegalStateException if the brokers refuse, or the time limit has passed; moves that
+   * @throws KafkaRequestException if the brokers refuse, or the time limit has passed; moves that
    *     have begun continue
    */
   void place(List<PartitionReplicas> partitions, Duration limit, IntConsumer left);
@@ -256,7 +264,7 @@ public interface ClusterAdmin extends AutoCloseable {
    * Returns when no partition of these topics is being reassigned.
    *
    * @param limit the longest time without progress
-   * @throws IllegalStateException if the limit passes, or the brokers don't respond
+   * @throws KafkaRequestException if the limit passes, or the brokers don't respond
    */
   void awaitMoves(Set<String> topics, Duration limit);
 

@@ -7,6 +7,7 @@ import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -113,9 +114,9 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
 
   /** Returns the exception for a request without which nothing can be done. */
   NotReadyException failure(String request, Throwable cause) {
-    IllegalStateException failure = KafkaErrors.failure(request, cause);
+    KafkaRequestException failure = KafkaErrors.failure(request, cause);
     return new NotReadyException(
-        FailureCode.TIMED_OUT,
+        failure.code(),
         context()
             + failure.getMessage()
             + "\n  fix: "

@@ -7,15 +7,20 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
+import com.tngtech.archunit.core.domain.TryCatchBlock;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -204,6 +209,8 @@ final class Rules {
                 ONE_LAYER_WAITS_FOR_KAFKA,
                 TOPICS_HAVE_ONE_READER_AND_WRITER,
                 FAILURES_STATE_THEIR_CODE,
+                KAFKA_FAILURES_ARE_CAUGHT_BY_TYPE,
+                CODES_ARE_NOT_READ_FROM_CAUSES,
                 ONLY_DEADLINE_WAITS,
                 FIXED_DELAYS_ARE_LISTED,
                 CALLERS_ARE_NOT_INSPECTED,
@@ -570,6 +577,59 @@ final class Rules {
                           .getFullName()
                           .matches(".*\\.(NotReady|Apply)Exception\\.<init>\\(java.lang.String.*")))
           .because("callers decide by the code, and a default is often wrong");
+
+  /** The classes that work with a cluster. Patches and templates only convert text. */
+  private static final DescribedPredicate<JavaClass> MAY_SEND_REQUESTS =
+      resideInAnyPackage(
+              BASE + "core..",
+              BASE + "admin..",
+              BASE + "verify..",
+              BASE + "kubernetes..",
+              BASE + "strimzi..",
+              BASE + "bitnami..")
+          .and(not(resideInAnyPackage("..patch..", "..template..")))
+          .or(describe("use an admin client", Rules::usesAdminClient));
+
+  private static boolean usesAdminClient(JavaClass type) {
+    return type.getDirectDependenciesFromSelf().stream()
+        .map(Dependency::getTargetClass)
+        .anyMatch(resideInAnyPackage(BASE + "admin..", BASE + "core.internal.admin"));
+  }
+
+  /** Checks for {@code Deployment.network}, which throws if a cluster has no network faults. */
+  private static boolean readsNetwork(TryCatchBlock block) {
+    return block.getAccessesContainedInTryBlock().stream()
+        .anyMatch(access -> access.getName().equals("network"));
+  }
+
+  static final ArchRule KAFKA_FAILURES_ARE_CAUGHT_BY_TYPE =
+      noCodeUnits()
+          .that()
+          .areDeclaredInClassesThat(MAY_SEND_REQUESTS.as("may send requests to Kafka"))
+          .should(
+              ArchCondition.<JavaCodeUnit>from(
+                  describe(
+                      "catch IllegalStateException, or test for it",
+                      code ->
+                          Stream.concat(
+                                  code.getTryCatchBlocks().stream()
+                                      .filter(block -> !readsNetwork(block))
+                                      .flatMap(block -> block.getCaughtThrowables().stream()),
+                                  code.getInstanceofChecks().stream()
+                                      .map(InstanceofCheck::getRawType))
+                              .anyMatch(type -> type.isEquivalentTo(IllegalStateException.class)))))
+          .because("a failed request is a KafkaRequestException, and a bug must not look like one");
+
+  static final ArchRule CODES_ARE_NOT_READ_FROM_CAUSES =
+      noClasses()
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "reads a cause in the method code()",
+                  access ->
+                      access.getName().equals("getCause")
+                          && access.getOrigin().getName().equals("code")))
+          .because("a handler states the code, and takes that of a request from its exception");
 
   static final ArchRule ONLY_DEADLINE_WAITS =
       noClasses()

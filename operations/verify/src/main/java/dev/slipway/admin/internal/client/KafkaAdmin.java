@@ -11,6 +11,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.ClusterAdmin.Backlog;
 import dev.slipway.core.internal.admin.ClusterAdmin.FeatureChange;
 import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.admin.PartitionSync;
 import dev.slipway.core.internal.admin.ReplicaSizes;
 import dev.slipway.core.internal.admin.UserUpdate;
@@ -315,7 +316,7 @@ public final class KafkaAdmin implements ClusterAdmin {
       return Response.of(() -> new Features(kafka).raise(highest, timeout, before))
           .get("features can't be upgraded");
     } catch (LinkageError e) {
-      throw new IllegalStateException("upgrading features requires kafka-clients 3.3 or later", e);
+      throw new IncompleteOperationException("upgrading features requires kafka-clients 3.3 or later", e);
     }
   }
 
@@ -325,7 +326,7 @@ public final class KafkaAdmin implements ClusterAdmin {
       return Response.of(new ControllerMembership(kafka, members, timeout)::ensure)
           .get("controllers can't be added or removed");
     } catch (LinkageError e) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           "adding and removing controllers requires kafka-clients 3.9 or later", e);
     }
   }
@@ -335,7 +336,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       return new ControllerMembership(kafka, planned, Duration.ZERO).changes();
     } catch (LinkageError e) {
-      throw new IllegalStateException("reading the voters requires kafka-clients 3.9 or later", e);
+      throw new IncompleteOperationException("reading the voters requires kafka-clients 3.9 or later", e);
     }
   }
 
@@ -345,7 +346,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       new ControllerMembership(kafka, members, timeout).ensureListeners(listeners);
     } catch (LinkageError e) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           "changing the listeners of controllers requires kafka-clients 3.9 or later", e);
     }
   }

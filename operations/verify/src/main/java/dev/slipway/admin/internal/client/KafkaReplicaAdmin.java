@@ -6,6 +6,7 @@ import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
@@ -191,7 +192,7 @@ final class KafkaReplicaAdmin {
             },
             now -> now == 0);
     if (unfinished > 0) {
-      throw new IllegalStateException(unfinished + " partitions are still being reassigned");
+      throw new IncompleteOperationException(unfinished + " partitions are still being reassigned");
     }
     electPreferred(partitions);
   }

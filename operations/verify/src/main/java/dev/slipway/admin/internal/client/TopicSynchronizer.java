@@ -6,6 +6,7 @@ import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.replica.ReplicaSpread;
@@ -69,7 +70,7 @@ final class TopicSynchronizer {
     }
     if (!problems.isEmpty()) {
       String message = "topics are not as planned: [" + ShortList.of(problems, 10) + "]";
-      throw wasRefused ? new RequestRefusedException(message) : new IllegalStateException(message);
+      throw wasRefused ? new RequestRefusedException(message) : new IncompleteOperationException(message);
     }
   }
 
@@ -78,7 +79,7 @@ final class TopicSynchronizer {
       work.run();
     } catch (RequestRefusedException | BrokersUnavailableException e) {
       add(subject, e);
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (IncompleteOperationException | IllegalArgumentException e) {
       problems.add("replicas: " + e.getMessage());
     }
   }

@@ -4,6 +4,7 @@ import dev.slipway.admin.internal.request.Batches;
 import dev.slipway.admin.internal.request.KafkaErrors;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,7 +48,7 @@ final class UncleanElection {
    */
   private void elect(TopicPartition partition, List<Integer> replicas, int leader) {
     if (kafka.brokers().stream().noneMatch(broker -> broker.id() == leader)) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           "broker "
               + leader
               + " has the latest records of "
@@ -103,7 +104,7 @@ final class UncleanElection {
           "the brokers know no leader of " + partition + " after its election");
     }
     if (elected != chosen) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           "Kafka has elected broker %d for %s instead of broker %d, which has the latest records. Broker %d discards the records that the leader lacks when it follows; to save them, copy its volume before it starts"
               .formatted(elected, partition, chosen, chosen));
     }

@@ -3,6 +3,7 @@ package dev.slipway.admin.internal.client;
 import dev.slipway.admin.internal.request.AclPlans;
 import dev.slipway.admin.internal.request.KafkaErrors;
 import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
@@ -201,7 +202,7 @@ final class UserSynchronizer {
     }
     return applied
         .orElseThrow(() ->
-            new IllegalStateException(
+            new IncompleteOperationException(
                 "broker "
                     + broker
                     + " denies reading ACLs, so Slipway's user is not among its super.users"))

@@ -1,6 +1,7 @@
 package dev.slipway.admin.internal.request;
 
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -59,7 +60,7 @@ public final class KafkaErrors {
   }
 
   /** Returns the exception for a failed request, whose type shows whether Kafka has refused it. */
-  public static IllegalStateException failure(String request, Throwable failure) {
+  public static KafkaRequestException failure(String request, Throwable failure) {
     String message = request + ": " + seen(failure);
     return isRefusal(failure)
         ? new RequestRefusedException(message, failure)

@@ -2,6 +2,7 @@ package dev.slipway.admin.internal.request;
 
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -50,7 +51,7 @@ public final class Response<T> {
    * @throws BrokersUnavailableException if the request can be repeated
    */
   public T get() {
-    if (failure instanceof IllegalStateException described) {
+    if (failure instanceof KafkaRequestException described) {
       throw described;
     }
     return get(REQUESTS);

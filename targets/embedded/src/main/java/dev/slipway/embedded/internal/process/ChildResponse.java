@@ -24,7 +24,7 @@ public final class ChildResponse {
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new NotReadyException(
-          cause instanceof NodeFailure ? FailureCode.NODES_NOT_READY : FailureCode.TIMED_OUT,
+          cause instanceof NodeFailure failure ? failure.code() : FailureCode.TIMED_OUT,
           "The " + what + (cause instanceof InterruptedException ? " was interrupted" : " failed"),
           cause instanceof NodeFailure failure ? List.of(failure.reported()) : List.of(),
           cause);

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.embedded.internal.folder.DiskSpace;
@@ -60,6 +61,11 @@ public final class NodeFailure extends RuntimeException {
     if (reason.startsWith(REFUSAL)) {
       initCause(new RequestRefusedException(reason.substring(REFUSAL.length())));
     }
+  }
+
+  /** Returns the code of a call that fails for this reason. */
+  FailureCode code() {
+    return reason.startsWith(REFUSAL) ? FailureCode.KAFKA_REFUSED : FailureCode.NODES_NOT_READY;
   }
 
   /** Returns the failure in the form that is reported to users. */

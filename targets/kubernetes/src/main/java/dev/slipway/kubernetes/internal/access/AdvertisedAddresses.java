@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.Allotment;
@@ -102,7 +103,7 @@ final class AdvertisedAddresses {
     return advertised
         .whenKnown()
         .orElseThrow(() ->
-            new IllegalStateException(
+            new IncompleteOperationException(
                 "The port of listener "
                     + listener.name()
                     + " is not known yet ("

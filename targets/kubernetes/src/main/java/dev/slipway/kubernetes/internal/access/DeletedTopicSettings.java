@@ -7,6 +7,7 @@ import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -85,7 +86,7 @@ public record DeletedTopicSettings(KubernetesAccess access) {
       ifUnreadable.accept(
           "Slipway could not check whether topics of cluster %s have stale configs from deleted topics of the same name. Run %s to check. Cause: %s"
               .formatted(access.plan().name(), Operation.VERIFY, ApiServerError.message(e)));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       LOG.warn(
           "Topics of cluster {} may have stale configs from deleted topics of the same name, because Slipway could not reset the configs."
               + " Run "

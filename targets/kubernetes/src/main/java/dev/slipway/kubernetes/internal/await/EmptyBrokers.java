@@ -6,6 +6,7 @@ import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -137,7 +138,7 @@ public record EmptyBrokers(
                       .map(waiting::get)
                       .anyMatch(wait -> wait != null && !wait.mayHaveLatest(partition.name())))
           .toList();
-    } catch (IllegalStateException | MissingProviderException unknown) {
+    } catch (KafkaRequestException | MissingProviderException unknown) {
       // The logs of the waiting brokers are reported anyway.
       return List.of();
     }

@@ -7,6 +7,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
@@ -176,7 +177,7 @@ public final class EmbeddedUpdate {
       if (!own.users().isEmpty()) {
         inKafka.applyUsers(admin, cluster.issueUsers(next, own.users()), limit);
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw Failures.ofKafka(ClusterRef.of(next.spec()), e);
     }
   }

@@ -6,6 +6,7 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -286,7 +287,7 @@ final class EntityUpdate {
       });
     } catch (RuntimeException e) {
       RuntimeException failure =
-          e instanceof IllegalStateException ofKafka
+          e instanceof KafkaRequestException ofKafka
               ? Failures.ofKafka(target.cluster(), ofKafka)
               : e;
       locked.recordFailure(failure);

@@ -11,7 +11,7 @@ import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.NodeDiagnosis;
@@ -123,9 +123,9 @@ public final class PartitionRecovery {
               errors,
               LeaderChoice.waitingForEachOther(partitions, waiting)),
           admin);
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "Cluster '"
               + plan.name()
               + "': not all partitions are recovered: "

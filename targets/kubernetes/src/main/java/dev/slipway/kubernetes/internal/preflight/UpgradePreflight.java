@@ -6,6 +6,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
@@ -116,14 +117,14 @@ public record UpgradePreflight(
     } catch (MissingProviderException e) {
       // Only a diff gets here. A deployment needs that library.
       warnUnchecked("slipway-verify isn't on the class path");
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       NotReadyException unread =
           new NotReadyException(
               FailureCode.TIMED_OUT,
               "Cluster '%s' can't be upgraded to Kafka %s until its stored settings are checked: %s; nothing was changed\n  fix: repeat the call. If only one topic fails, check its settings with kafka-configs.sh, since an upgraded broker can't describe invalid ones"
                   .formatted(cluster, upgrade.to(), e.getMessage()),
               List.of());
-      // As the cause, a refusal would make the failure final. But another broker may respond.
+      // A refusal isn't final here, since another broker may respond.
       unread.addSuppressed(e);
       throw unread;
     }

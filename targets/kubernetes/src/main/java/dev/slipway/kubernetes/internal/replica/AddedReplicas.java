@@ -10,6 +10,7 @@ import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.state.StateField;
@@ -37,7 +38,7 @@ public record AddedReplicas(
   /**
    * Adds the missing replicas, and returns their topics when all of them are in sync.
    *
-   * @throws IllegalStateException if the time limit passes or the brokers refuse; the message has
+   * @throws KafkaRequestException if the time limit passes or the brokers refuse; the message has
    *     the reason
    */
   public Set<String> add() {

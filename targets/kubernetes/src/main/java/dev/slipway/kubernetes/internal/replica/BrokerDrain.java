@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.ShortList;
@@ -175,14 +176,14 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
    * Returns the partitions that have to change, so that all replicas are on the remaining brokers.
    *
    * @param serving the racks of the brokers that serve, by id
-   * @throws IllegalStateException if a remaining broker doesn't serve
+   * @throws IncompleteOperationException if a remaining broker doesn't serve
    */
   public List<PartitionReplicas> moves(
       List<PartitionReplicas> partitions, Map<Integer, String> serving) {
     Map<Integer, String> stay = new TreeMap<>(serving);
     stay.keySet().removeAll(leaving);
     if (stay.size() < next.brokers().size()) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           stay.size()
               + " of "
               + next.brokers().size()

@@ -6,6 +6,7 @@ import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -91,7 +92,7 @@ public record BrokerVolumes(Map<Integer, Long> capacities, boolean areAsNow) {
    *
    * @param present all partitions with their replicas
    * @param moves the partitions that change, with their new replicas
-   * @throws IllegalStateException if the brokers don't respond
+   * @throws KafkaRequestException if the brokers don't respond
    */
   public Transfer transfer(
       ClusterAdmin admin, List<PartitionReplicas> present, List<PartitionReplicas> moves) {

@@ -7,9 +7,11 @@ import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -104,9 +106,9 @@ public final class Rebalancing {
       tracker.report(
           "rebalance",
           "the rebalance has reassigned " + Quantities.count(moves.size(), "partition"));
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          Failures.codeOfMove(e),
           "Cluster '"
               + access.plan().name()
               + "': partitions are not spread evenly yet: "

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.replica.ReplicaSpread;
@@ -29,7 +30,7 @@ public record TemporaryReplicas(
    * Adds the replicas, and returns when they are in sync.
    *
    * @param brokers the ids of the brokers whose partitions are copied
-   * @throws IllegalStateException if the broker with the only replica of a partition isn't
+   * @throws IncompleteOperationException if the broker with the only replica of a partition isn't
    *     registered
    */
   public void add(List<Integer> brokers) {
@@ -39,7 +40,7 @@ public record TemporaryReplicas(
         .filter(partition -> !serving.containsKey(partition.brokers().get(0)))
         .findFirst()
         .ifPresent(partition -> {
-          throw new IllegalStateException(
+          throw new IncompleteOperationException(
               "the only replica of "
                   + partition.name()
                   + " is on broker "

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class BrokerRestartPolicy implements RestartPolicy {
   public Last last() {
     try {
       return admin.controller().map(Last::of).orElse(Last.unknown("no broker is the controller"));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       return Last.unknown(String.valueOf(e.getMessage()));
     }
   }

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.NodePlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ final class PreferredLeaders {
   private static void attempt(NodePlan broker, Runnable request) {
     try {
       request.run();
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       LOG.warn(
           "The preferred leader election for {} failed, so leaders stay unbalanced until Kafka rebalances them: {}",
           broker.name(),

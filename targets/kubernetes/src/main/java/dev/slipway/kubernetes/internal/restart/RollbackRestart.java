@@ -7,6 +7,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
@@ -123,7 +124,7 @@ public record RollbackRestart(
                 tracker.beginAnew();
               }
               return backlog.filter(left -> left.replicas() == 0).isPresent();
-            } catch (IllegalStateException e) {
+            } catch (KafkaRequestException e) {
               tracker.report("await", node.name() + ": " + e.getMessage());
               return false;
             }

@@ -5,6 +5,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -215,7 +216,7 @@ public final class RollingRestart {
     try (ClusterAdmin admin = access.admin()) {
       running.retainAll(admin.racks().keySet());
       return running;
-    } catch (IllegalStateException brokersUnavailable) {
+    } catch (KafkaRequestException brokersUnavailable) {
       // Without a response, each of them may be in use.
       return running;
     }
@@ -235,7 +236,7 @@ public final class RollingRestart {
     try (ClusterAdmin admin = access.admin()) {
       return admin.whyNotRestart(node.id()).isEmpty()
           && !RestartRules.hasOnlyReplica(node, admin.partitions());
-    } catch (IllegalStateException brokersUnavailable) {
+    } catch (KafkaRequestException brokersUnavailable) {
       return false;
     }
   }

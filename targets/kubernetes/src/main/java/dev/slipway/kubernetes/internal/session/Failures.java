@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.session;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.problem.RequestRefusedException;
@@ -55,24 +56,33 @@ public final class Failures {
     }
     if (failure instanceof RequestRefusedException
         || failure instanceof BrokersUnavailableException) {
-      return ofKafka(cluster, (IllegalStateException) failure);
+      return ofKafka(cluster, (KafkaRequestException) failure);
     }
     return failure;
   }
 
   /** Returns the exception for a request that the brokers have refused or not completed. */
-  public static NotReadyException ofKafka(ClusterRef cluster, IllegalStateException failure) {
-    boolean isRefusal = failure instanceof RequestRefusedException;
+  public static NotReadyException ofKafka(ClusterRef cluster, KafkaRequestException failure) {
     return new NotReadyException(
-        isRefusal ? FailureCode.KAFKA_REFUSED : FailureCode.TIMED_OUT,
+        failure.code(),
         cluster.prefix()
             + failure.getMessage()
             + "\n  fix: "
-            + (isRefusal
+            + (failure instanceof RequestRefusedException
                 ? "correct the value that Kafka refuses, then repeat the call"
                 : "repeat the call when the brokers are ready"),
         List.of(),
         failure);
+  }
+
+  /**
+   * Returns the code for a failed move of replicas. The failure is that of a request, or of an
+   * assignment for which too few brokers are registered.
+   */
+  public static FailureCode codeOfMove(RuntimeException failure) {
+    return failure instanceof KafkaRequestException request
+        ? request.code()
+        : FailureCode.TIMED_OUT;
   }
 
   /** Returns a result, unless an interruption may have made it incomplete. */

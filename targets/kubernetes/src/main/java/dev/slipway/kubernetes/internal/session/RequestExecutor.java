@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -78,7 +79,8 @@ public final class RequestExecutor implements AutoCloseable {
       if (e.getCause() instanceof RuntimeException cause) {
         throw cause;
       }
-      throw new IllegalStateException(e);
+      // Such as the linkage error of a request that the user's kafka-clients don't have.
+      throw new IncompleteOperationException(e.toString(), e);
     } catch (InterruptedException e) {
       begun.cancel(true);
       Thread.currentThread().interrupt();

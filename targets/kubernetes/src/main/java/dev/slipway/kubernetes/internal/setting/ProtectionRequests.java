@@ -4,6 +4,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.Map;
@@ -21,7 +22,7 @@ public record ProtectionRequests(
    * them.
    *
    * @return the planned topics that existed, as they were before
-   * @throws IllegalStateException if the brokers refuse or don't respond
+   * @throws KafkaRequestException if the brokers refuse or don't respond
    */
   public Map<String, TopicState> apply(ClusterAdmin admin, StateStore notes) {
     KeptSettings kept = new KeptSettings(admin, notes.admission());

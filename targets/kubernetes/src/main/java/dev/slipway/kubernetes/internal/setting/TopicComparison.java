@@ -8,6 +8,7 @@ import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
@@ -124,7 +125,7 @@ public record TopicComparison(
   /**
    * Carries out the deltas.
    *
-   * @throws IllegalStateException if Kafka refuses a change, or doesn't respond within the limit
+   * @throws KafkaRequestException if Kafka refuses a change, or doesn't respond within the limit
    */
   public void apply(ClusterAdmin admin, Duration limit) {
     if (!deltas.isEmpty()) {

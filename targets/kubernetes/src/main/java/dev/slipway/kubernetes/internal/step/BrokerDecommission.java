@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
@@ -8,6 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -20,6 +22,7 @@ import dev.slipway.kubernetes.internal.replica.DrainMoves;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.replica.Transfer;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -188,7 +191,7 @@ final class BrokerDecommission {
   private List<PartitionReplicas> moves(
       List<PartitionReplicas> partitions, Map<Integer, String> serving, List<Integer> leaving) {
     if (tracker.left().isZero()) {
-      throw new IllegalStateException("not all partitions have moved in time");
+      throw new IncompleteOperationException("not all partitions have moved in time");
     }
     return drainOf(leaving).moves(partitions, serving);
   }
@@ -284,7 +287,7 @@ final class BrokerDecommission {
             return true;
           });
       throttle.annotations().write(StateField.LEAVING, Set.of());
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       tracker.report(
           "drain",
           "the next deployment will unregister the removed "
@@ -303,9 +306,9 @@ final class BrokerDecommission {
       try (KubernetesAccess access = new KubernetesAccess(target, there);
           ClusterAdmin admin = access.admin()) {
         work.accept(admin);
-      } catch (IllegalStateException | IllegalArgumentException e) {
+      } catch (KafkaRequestException | IllegalArgumentException e) {
         throw new NotReadyException(
-            FailureCode.TIMED_OUT,
+            Failures.codeOfMove(e),
             context()
                 + NameList.of("broker", scaling.leaving())
                 + " can't be removed yet: "

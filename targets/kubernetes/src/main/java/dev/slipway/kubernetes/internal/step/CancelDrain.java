@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -70,7 +71,7 @@ final class CancelDrain implements DeploymentStep {
               : "reassignments of "
                   + NameList.of("topic", going)
                   + " go on, since former replicas are down or not in sync");
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "drain",
           "reassignments can't be canceled yet, so a later step tries again: " + e.getMessage());

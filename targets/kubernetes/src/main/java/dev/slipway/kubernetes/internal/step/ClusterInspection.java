@@ -7,6 +7,7 @@ import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -267,7 +268,7 @@ public final class ClusterInspection implements AutoCloseable {
     AtomicReference<T> result = new AtomicReference<>();
     try {
       context.requests().run(() -> result.set(reader.get()));
-    } catch (IllegalStateException | MissingProviderException e) {
+    } catch (KafkaRequestException | MissingProviderException e) {
       skip(part, Obstacle.FAILED_REQUEST, String.valueOf(e.getMessage()));
     }
     return Optional.ofNullable(result.get());

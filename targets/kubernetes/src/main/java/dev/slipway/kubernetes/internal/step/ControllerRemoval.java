@@ -7,6 +7,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -155,9 +156,9 @@ public record ControllerRemoval(ClusterPlan plan, List<String> pods) {
     requests.run(() -> {
       try (ClusterAdmin admin = access.admin()) {
         UpdateVoters.ensureMembers(admin, plan, tracker);
-      } catch (IllegalStateException e) {
+      } catch (KafkaRequestException e) {
         throw new NotReadyException(
-            FailureCode.TIMED_OUT,
+            e.code(),
             "Cluster '"
                 + plan.name()
                 + "': controllers can't join or leave the KRaft quorum yet: "

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.Applier;
@@ -96,9 +96,9 @@ public record DeployContext(
               work.accept(admin);
               return true;
             });
-      } catch (IllegalStateException e) {
+      } catch (KafkaRequestException e) {
         throw new NotReadyException(
-            FailureCode.TIMED_OUT,
+            e.code(),
             "Cluster '"
                 + running.name()
                 + "': "

@@ -5,6 +5,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -63,7 +64,7 @@ public final class ListenerUpdater {
           });
     } catch (BrokersUnavailableException e) {
       throw notUpdated(access, e);
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "advertise",
           "the new external addresses of the brokers can't be checked: " + e.getMessage());
@@ -77,7 +78,7 @@ public final class ListenerUpdater {
   void keepCurrentListeners(ClusterPlan plan) {
     try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
       changeListeners(access, DynamicListeners::keepCurrent);
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "advertise",
           "a broker that restarts now advertises its new addresses unchecked, since the current listeners can't be stored as dynamic configuration: "
@@ -142,14 +143,14 @@ public final class ListenerUpdater {
   private boolean updateWhenReady(KubernetesAccess access) {
     try {
       return tracker.whenBrokersRespond("advertise", () -> update(access));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw notUpdated(access, e);
     }
   }
 
-  private static NotReadyException notUpdated(KubernetesAccess access, IllegalStateException e) {
+  private static NotReadyException notUpdated(KubernetesAccess access, KafkaRequestException e) {
     return new NotReadyException(
-        FailureCode.TIMED_OUT,
+        e.code(),
         "Cluster '"
             + access.plan().name()
             + "': "
@@ -212,7 +213,7 @@ public final class ListenerUpdater {
   void closeOld(KubernetesAccess access) {
     try {
       changeListeners(access, DynamicListeners::closeOld);
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw notUpdated(access, e);
     }
   }
@@ -240,7 +241,7 @@ public final class ListenerUpdater {
                       + String.join(", ", kept));
             }
           });
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "advertise",
           "the brokers' dynamic configuration can't be removed, so a later cluster with this metadata inherits it: "
@@ -259,7 +260,7 @@ public final class ListenerUpdater {
           admin ->
               new DynamicBrokerConfigs(plan, admin, tracker)
                   .keepDefaults(plan.brokers().get(0).config().values(), target.admission()));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.warn(
           "delete",
           "the retention of the running brokers can't be read, so a later cluster on these volumes has that of its specification: "
@@ -276,7 +277,7 @@ public final class ListenerUpdater {
     if (throttle.isRecorded()) {
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
         sendRequests(access, admin -> throttle.lift(admin));
-      } catch (IllegalStateException e) {
+      } catch (KafkaRequestException e) {
         tracker.report(
             "delete",
             "the replication throttle can't be removed, so a later cluster with this metadata inherits it: "

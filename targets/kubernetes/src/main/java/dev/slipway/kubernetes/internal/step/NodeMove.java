@@ -7,6 +7,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
@@ -238,7 +239,7 @@ final class NodeMove implements VolumeReplacement {
     try (ClusterAdmin admin = rollout.access().admin()) {
       before.accept(admin);
       return safety(admin, false).whyNotNow(node.id());
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
@@ -372,7 +373,7 @@ final class NodeMove implements VolumeReplacement {
               try (ClusterAdmin admin = rollout.access().admin()) {
                 return Optional.of("its broker doesn't stop")
                     .filter(reason -> admin.racks().containsKey(broker.id()));
-              } catch (IllegalStateException e) {
+              } catch (KafkaRequestException e) {
                 return Optional.of(String.valueOf(e.getMessage()));
               }
             },

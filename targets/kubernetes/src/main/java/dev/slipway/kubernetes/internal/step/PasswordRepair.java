@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
@@ -11,6 +12,7 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.state.RestartRequest;
 import dev.slipway.kubernetes.internal.state.StateField;
@@ -174,7 +176,7 @@ final class PasswordRepair {
       SecurityUpdater security, BrokerPasswords passwords, BrokerPlan broker, Set<String> lost) {
     security.setPasswords(lost, rollout.access());
     if (!limit().until(CHECK_INTERVAL, () -> passwords.presentAt(broker.id()).containsAll(lost))) {
-      throw new IllegalStateException("the broker doesn't apply them");
+      throw new IncompleteOperationException("the broker doesn't apply them");
     }
     return "broker %d lacked the passwords of %s, and has them now"
         .formatted(broker.id(), ShortList.of(List.copyOf(lost), MAX_NAMES));
@@ -190,7 +192,7 @@ final class PasswordRepair {
           .requests()
           .run(() -> result.set(limit().retry(CHECK_INTERVAL, requests::get, isTransient)));
       return Optional.ofNullable(result.get());
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "security",
           "broker %d may lack passwords, so a later step checks them again: %s"

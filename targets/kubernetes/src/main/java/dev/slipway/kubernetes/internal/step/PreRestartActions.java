@@ -10,7 +10,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.AddressVerifier;
@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.restart.PreRestartHook;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
@@ -115,7 +116,7 @@ record PreRestartActions(
       requests.run(() -> {
         try (ClusterAdmin admin = access.admin()) {
           new DynamicListeners(access, admin, tracker).deleteDynamicConfig(node.id());
-        } catch (IllegalStateException e) {
+        } catch (KafkaRequestException e) {
           tracker.report(
               "restart",
               node.name()
@@ -180,9 +181,9 @@ record PreRestartActions(
   private void withAdmin(Consumer<ClusterAdmin> work) {
     try (ClusterAdmin admin = access.admin()) {
       work.accept(admin);
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          Failures.codeOfMove(e),
           "Cluster '"
               + access.plan().name()
               + "': replicas and dynamic settings can't be prepared for the restart of a broker: "

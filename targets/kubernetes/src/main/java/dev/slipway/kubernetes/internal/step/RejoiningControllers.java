@@ -8,6 +8,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -88,7 +89,7 @@ final class RejoiningControllers {
                 "the voters of the KRaft quorum have changed: node "
                     + String.join(", node ", changed));
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       context
           .tracker()
           .report(

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -151,7 +152,7 @@ final class RemoveObsoleteObjects implements DeploymentStep {
           full.removeIf(claim ->
               UnusedVolumes.isEmpty(
                   claim, NodeLayout.of(access.plan().spec(), NodeRole.BROKER), partitions));
-        } catch (IllegalStateException brokersUnavailable) {
+        } catch (KafkaRequestException brokersUnavailable) {
           // All volumes are kept.
         }
       });

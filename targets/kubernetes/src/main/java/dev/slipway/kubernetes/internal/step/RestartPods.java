@@ -7,6 +7,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -181,7 +182,7 @@ final class RestartPods implements DeploymentStep {
     try (KubernetesAccess access = new KubernetesAccess(context.target(), running);
         ClusterAdmin admin = access.admin()) {
       RunningVersions.requireReadable(running, cluster.plan(), admin);
-    } catch (IllegalStateException | MissingProviderException e) {
+    } catch (KafkaRequestException | MissingProviderException e) {
       // The image may be the repair. A wrong one stops only the first node.
       context
           .tracker()

@@ -4,7 +4,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -242,9 +242,9 @@ public final class Rollout implements AutoCloseable {
       context
           .requests()
           .run(() -> context.tracker().whenBrokersRespond("await", () -> attempt(work)));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "Cluster '"
               + plan().name()
               + "': "

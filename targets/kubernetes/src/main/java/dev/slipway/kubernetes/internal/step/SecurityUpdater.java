@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.credential.CertificateExpiry;
@@ -17,6 +18,7 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.Credentials;
@@ -314,7 +316,7 @@ public final class SecurityUpdater {
       admin.ensurePermissions(annotations.admission().restrict(beginChange(access)));
       tracker.report(
           "security", "the permissions are set, without waiting for the rest of the deployment");
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "security",
           "the permissions can't be set yet, so a later step tries again: " + e.getMessage());
@@ -392,7 +394,7 @@ public final class SecurityUpdater {
                 () -> access.quorum(kraft.voters(), RESPONSE_TIMEOUT).whyNotWhole(),
                 Optional::isEmpty);
     if (incomplete.isPresent()) {
-      throw new IllegalStateException(incomplete.get());
+      throw new IncompleteOperationException(incomplete.get());
     }
     // The workload with the controllers is the first one.
     int regular =
@@ -411,9 +413,9 @@ public final class SecurityUpdater {
   private <T> T withBrokers(KubernetesAccess access, Function<ClusterAdmin, T> work) {
     try (ClusterAdmin admin = access.admin()) {
       return tracker.whenBrokersRespond("security", () -> work.apply(admin));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "Cluster '"
               + plan.cluster().name()
               + "': "

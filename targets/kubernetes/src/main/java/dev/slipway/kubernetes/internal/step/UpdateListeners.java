@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -48,7 +49,7 @@ final class UpdateListeners implements DeploymentStep {
     Map<Integer, String> addresses =
         new ListenerMetadata(cluster.planned(), context.requests())
             .differences()
-            .orElseThrow(() -> new IllegalStateException("a broker doesn't respond"));
+            .orElseThrow(() -> new IncompleteOperationException("a broker doesn't respond"));
     if (!addresses.isEmpty()) {
       return new ListenerChanges(cluster.plan(), cluster.difference().observed(), addresses).all();
     }

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.replica.DrainMoves;
@@ -50,7 +51,7 @@ final class UpdateRunningBrokers implements DeploymentStep {
           && admin.whyNotComplete(deployed.brokers().size()).isEmpty()) {
         throttle.lift(admin);
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       context
           .tracker()
           .report(

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import java.lang.reflect.InvocationTargetException;
@@ -7,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 
 /** Some methods of an admin client, whose first calls fail. Then broker 7 is the controller. */
 public class FailingClusterAdmin {
@@ -46,7 +48,7 @@ public class FailingClusterAdmin {
 
   public Optional<Integer> controller() {
     if (remainingFailures-- > 0) {
-      throw new IllegalStateException(reason);
+      throw new BrokersUnavailableException(reason, new TimeoutException());
     }
     return Optional.of(7);
   }
@@ -62,11 +64,11 @@ public class FailingClusterAdmin {
   }
 
   public List<PartitionReplicas> ledBy(int broker) {
-    throw new IllegalStateException(reason);
+    throw new BrokersUnavailableException(reason, new TimeoutException());
   }
 
   public void electPreferred(List<PartitionReplicas> partitions) {
-    throw new IllegalStateException(reason);
+    throw new BrokersUnavailableException(reason, new TimeoutException());
   }
 
   public void close() {

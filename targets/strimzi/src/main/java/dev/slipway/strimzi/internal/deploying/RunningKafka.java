@@ -10,6 +10,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.change.NotCompared;
@@ -20,6 +21,7 @@ import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
 import dev.slipway.kubernetes.internal.replica.BrokerDrain;
 import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
 import dev.slipway.kubernetes.internal.replica.Transfer;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.strimzi.internal.reading.ResourceReader;
@@ -145,9 +147,9 @@ record RunningKafka(
       if (moves) {
         drain(drain, admin);
       }
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          Failures.codeOfMove(e),
           context()
               + "the brokers "
               + ShortList.of(difference.leavingBrokers(), 10)
@@ -168,7 +170,7 @@ record RunningKafka(
           brokers -> {
             try (ClusterAdmin admin = brokers.admin(target)) {
               removed.forEach(admin::unregister);
-            } catch (IllegalStateException | IllegalArgumentException e) {
+            } catch (KafkaRequestException | IllegalArgumentException e) {
               tracker.report(
                   "drain",
                   "the removed brokers ("
