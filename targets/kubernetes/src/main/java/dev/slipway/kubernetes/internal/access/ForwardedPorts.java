@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
@@ -160,7 +161,7 @@ public final class ForwardedPorts implements AutoCloseable {
 
   private void requireOpen() {
     if (closed) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           "the deployment of "
               + cluster
               + " is closed. Call attach(...) of the target to connect again.");
