@@ -638,7 +638,7 @@
             <quiet>true</quiet>
             <show>protected</show>
             <!-- The packages that are named internal, or have only types with @API(status = INTERNAL). -->
-            <excludePackageNames>*.internal,*.internal.*,dev.slipway.core.configuration,dev.slipway.core.loading,dev.slipway.core.security,dev.slipway.core.settings,dev.slipway.core.style,dev.slipway.node.*,org.*</excludePackageNames>
+            <excludePackageNames>*.internal,*.internal.*,dev.slipway.core.configuration,dev.slipway.core.loading,dev.slipway.core.settings,dev.slipway.core.style,dev.slipway.node.*,org.*</excludePackageNames>
             <!-- No module path: Kafka's kafka_2.13.jar has no name that is a module's. -->
             <legacyMode>true</legacyMode>
             <notimestamp>true</notimestamp>

@@ -15,7 +15,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
-import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.ClusterStatus;

@@ -13,7 +13,7 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.internal.security.ClientLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

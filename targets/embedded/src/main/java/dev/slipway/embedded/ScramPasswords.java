@@ -14,7 +14,7 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.internal.security.ClientLogin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import java.util.HashMap;
 import java.util.List;

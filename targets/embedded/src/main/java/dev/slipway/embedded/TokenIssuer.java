@@ -7,7 +7,7 @@ import dev.slipway.core.internal.user.TokenClaims;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

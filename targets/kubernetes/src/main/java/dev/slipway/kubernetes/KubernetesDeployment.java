@@ -17,7 +17,7 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.Deployment;

@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.KubernetesResources;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.embedded.EmbeddedTarget;

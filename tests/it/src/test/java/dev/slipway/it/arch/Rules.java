@@ -661,7 +661,7 @@ final class Rules {
               not(within(
                       BASE + "backup.TopicRestorer",
                       BASE + "core.probe.TimeLimit",
-                      BASE + "core.security.GivenCertificate",
+                      BASE + "core.internal.security.GivenCertificate",
                       BASE + "embedded.internal.process.IdleJvms",
                       BASE + "embedded.internal.process.SocketProcess",
                       BASE + "junit5.change.Ledger",

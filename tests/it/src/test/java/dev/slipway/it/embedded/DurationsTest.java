@@ -112,8 +112,6 @@ class DurationsTest {
             "Builder.interval",
             "Builder.patience",
             "Builder.retention",
-            // Uses TimeLimit.
-            "CertificateReloader.reload",
             "Deployment.verify",
             "EmbeddedDeployment.verify",
             "EmbeddedTarget.readyWithin",

@@ -12,7 +12,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.testing.Permissions;

@@ -26,7 +26,7 @@ import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.EOFException;

@@ -26,7 +26,7 @@ import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;

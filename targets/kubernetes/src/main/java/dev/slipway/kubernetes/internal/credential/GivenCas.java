@@ -7,7 +7,7 @@ import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.Map;

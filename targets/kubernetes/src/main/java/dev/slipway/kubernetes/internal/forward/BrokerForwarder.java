@@ -4,7 +4,7 @@ import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -9,7 +9,7 @@ import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.security.Credentials;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Names;
 import io.fabric8.kubernetes.api.model.Secret;

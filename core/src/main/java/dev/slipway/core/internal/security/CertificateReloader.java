@@ -1,4 +1,4 @@
-package dev.slipway.core.security;
+package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.IncompleteOperationException;
@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * Makes running brokers read the certificates and trusted CAs of their listeners again. Kafka
@@ -42,7 +41,6 @@ import org.apiguardian.api.API;
  * @param admin the client that sends the requests
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record CertificateReloader(SecurityPlan plan, SecuredAccess access, ClusterAdmin admin) {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);

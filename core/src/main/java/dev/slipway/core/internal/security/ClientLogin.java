@@ -1,4 +1,4 @@
-package dev.slipway.core.security;
+package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.user.IssuerSettings;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 
 /**
  * A user and the listener at which it connects.
@@ -23,7 +22,6 @@ import org.apiguardian.api.API;
  * @param listener the listener
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record ClientLogin(String user, ListenerPlan listener) {
   /**
    * Returns the login of Slipway at the first of these listeners at which it has all permissions,

@@ -1,4 +1,4 @@
-package dev.slipway.core.security;
+package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.time.Deadline;
@@ -18,15 +18,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
-import org.apiguardian.api.API;
 
 /**
  * A certificate of a listener that the cluster's CA hasn't issued. It is checked before any broker
  * can read it.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class GivenCertificate {
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");

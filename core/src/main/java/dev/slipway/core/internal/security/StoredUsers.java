@@ -1,11 +1,10 @@
-package dev.slipway.core.security;
+package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * The users of a plan with their stored passwords.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * @param access the access to single brokers
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record StoredUsers(
     SecurityPlan plan, Credentials credentials, Set<String> formerPrincipals, SecuredAccess access)
     implements UserUpdate {

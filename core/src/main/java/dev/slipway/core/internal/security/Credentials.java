@@ -1,4 +1,4 @@
-package dev.slipway.core.security;
+package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.text.ClassNames;
@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The keys, certificates, passwords and tokens of a secured cluster, or some of them.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param files the texts by the names of their files
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record Credentials(Map<String, String> files) {
   /** The credentials of a new cluster. */
   public static final Credentials NONE = new Credentials(Map.of());

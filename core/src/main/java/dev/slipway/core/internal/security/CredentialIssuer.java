@@ -1,4 +1,4 @@
-package dev.slipway.core.security;
+package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.pem.Pem;
@@ -27,15 +27,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Completes the credentials of a cluster. It keeps those that are valid, and leaves out those that
  * the plan doesn't need. An instance is for one run.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class CredentialIssuer {
   private static final List<String> LOCAL = List.of("127.0.0.1", "localhost");
   static final String CLUSTER = "cluster";

@@ -1,5 +1,0 @@
-/** The credentials of secured clusters, which targets issue, store and renew. */
-@NullMarked
-package dev.slipway.core.security;
-
-import org.jspecify.annotations.NullMarked;
