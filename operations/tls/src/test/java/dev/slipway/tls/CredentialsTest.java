@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.pem.Pem;
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.planning.Planner;
 import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.GivenCertificate;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.planning.Planner;
 import dev.slipway.core.target.CertificateAuthority;
 import java.io.StringWriter;
 import java.math.BigInteger;

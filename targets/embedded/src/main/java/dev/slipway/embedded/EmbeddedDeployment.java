@@ -2,6 +2,7 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.update.UpdatableCluster;
@@ -15,7 +16,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
-import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.ClusterStatus;

@@ -1,8 +1,8 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.page.PageSource;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.internal.security.ClientLogin;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.embedded.internal.network.ClusterProxies;

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -13,7 +14,6 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.internal.security.ClientLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

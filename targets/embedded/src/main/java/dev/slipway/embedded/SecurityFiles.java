@@ -1,12 +1,12 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.security.CredentialIssuer;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.internal.security.CredentialIssuer;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.identity.Issuer;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.Principals;
 import dev.slipway.core.internal.trust.ListenerTrust;
 import dev.slipway.core.internal.trust.SubjectIssuer;
@@ -10,7 +11,6 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.Principals;
 import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.internal.user.ProviderTokens;
@@ -7,7 +8,6 @@ import dev.slipway.core.internal.user.TokenClaims;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.internal.security.Credentials;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

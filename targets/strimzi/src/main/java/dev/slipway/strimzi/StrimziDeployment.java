@@ -2,6 +2,7 @@ package dev.slipway.strimzi;
 
 import dev.slipway.core.backup.BackupProvider;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
@@ -13,7 +14,6 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.LazyPage;

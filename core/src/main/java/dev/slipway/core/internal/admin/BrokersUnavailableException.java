@@ -2,9 +2,8 @@ package dev.slipway.core.internal.admin;
 
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.KafkaRequestException;
-/**
- * Thrown if brokers don't respond to a request in time. The request can be repeated.
- */
+
+/** Thrown if brokers don't respond to a request in time. The request can be repeated. */
 public final class BrokersUnavailableException extends KafkaRequestException {
   private static final long serialVersionUID = 1L;
 

@@ -66,14 +66,10 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   Optional<String> whyNotComplete(int brokers);
 
-  /**
-   * Returns the id of the active controller; empty if there is none at the moment.
-   */
+  /** Returns the id of the active controller; empty if there is none at the moment. */
   Optional<Integer> controller();
 
-  /**
-   * Returns the rack of every running broker, by broker id; an empty text if a broker has none.
-   */
+  /** Returns the rack of every running broker, by broker id; an empty text if a broker has none. */
   Map<Integer, String> racks();
 
   /**
@@ -206,9 +202,7 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   void resetTopicSettings(Map<String, Set<String>> settings, Duration timeout);
 
-  /**
-   * Deletes those of the topics that exist, and returns when a broker no longer has them.
-   */
+  /** Deletes those of the topics that exist, and returns when a broker no longer has them. */
   void deleteTopics(Collection<String> topics);
 
   /**
@@ -243,9 +237,7 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   List<String> inSyncOnlyOn(Set<Integer> brokers);
 
-  /**
-   * Reads the sizes of all replicas, and the running reassignments.
-   */
+  /** Reads the sizes of all replicas, and the running reassignments. */
   ReplicaSizes replicaSizes();
 
   /**
@@ -287,21 +279,15 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   void throttle(Collection<String> topics, long bytesPerSecond);
 
-  /**
-   * Removes the throttle of {@link #throttle} for all topics that still exist.
-   */
+  /** Removes the throttle of {@link #throttle} for all topics that still exist. */
   void unthrottle(Collection<String> topics);
 
   // Leaders
 
-  /**
-   * Returns the partitions that a broker leads as their preferred replica.
-   */
+  /** Returns the partitions that a broker leads as their preferred replica. */
   List<PartitionReplicas> ledBy(int broker);
 
-  /**
-   * Returns the partitions without a leader.
-   */
+  /** Returns the partitions without a leader. */
   List<PartitionReplicas> leaderless();
 
   /**
@@ -325,16 +311,12 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   void electUnclean(Map<PartitionReplicas, Integer> leaders);
 
-  /**
-   * Describes the transactions that are open in some partitions, each with its first offset.
-   */
+  /** Describes the transactions that are open in some partitions, each with its first offset. */
   List<String> openTransactions(Collection<PartitionReplicas> partitions);
 
   // Features and the KRaft quorum
 
-  /**
-   * Returns the versions that a KRaft cluster reports; empty if it reports none.
-   */
+  /** Returns the versions that a KRaft cluster reports; empty if it reports none. */
   Optional<Versions> versions();
 
   /**
@@ -352,9 +334,7 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   FeatureChange finishUpgrade(BrokerProtocol latest, Duration timeout, Runnable before);
 
-  /**
-   * Compares the voters of a dynamic KRaft quorum with the planned ones. Nothing is changed.
-   */
+  /** Compares the voters of a dynamic KRaft quorum with the planned ones. Nothing is changed. */
   VoterChanges voterChanges(List<VoterPlan> planned);
 
   /**

@@ -5,9 +5,7 @@ import dev.slipway.core.probe.SecuredAccess;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The users that a running cluster is to have.
- */
+/** The users that a running cluster is to have. */
 public interface UserUpdate {
   /** Returns the planned security, with the users. */
   SecurityPlan plan();

@@ -2,14 +2,14 @@ package dev.slipway.core.internal.credential;
 
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.security.CredentialIssuer;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
-import dev.slipway.core.internal.security.CredentialIssuer;
-import dev.slipway.core.internal.security.Credentials;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 /** Certificates and private keys in the PEM format. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.kubernetes.*", "dev.slipway.strimzi.*", "dev.slipway.tls.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.kubernetes.*", "dev.slipway.strimzi.*", "dev.slipway.tls.*"})
 @NullMarked
 package dev.slipway.core.internal.pem;
 

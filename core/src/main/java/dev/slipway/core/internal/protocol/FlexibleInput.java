@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * Reads the types of Kafka's flexible message versions (KIP-482) and of its records.
- */
+/** Reads the types of Kafka's flexible message versions (KIP-482) and of its records. */
 public final class FlexibleInput extends DataInputStream {
   FlexibleInput(byte[] bytes) {
     super(new ByteArrayInputStream(bytes));

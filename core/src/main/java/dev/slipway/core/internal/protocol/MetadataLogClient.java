@@ -8,7 +8,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Reads the metadata of KRaft controllers as a broker does: the latest snapshot, then the log.

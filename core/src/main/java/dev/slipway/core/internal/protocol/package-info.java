@@ -1,5 +1,18 @@
-/** Clients and codecs for the protocols of Kafka and ZooKeeper. Each client sends its requests to one node, without a library. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.admin.*", "dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*", "dev.slipway.node.*", "dev.slipway.strimzi.*", "dev.slipway.verify.*"})
+/**
+ * Clients and codecs for the protocols of Kafka and ZooKeeper. Each client sends its requests to
+ * one node, without a library.
+ */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {
+      "dev.slipway.admin.*",
+      "dev.slipway.bitnami.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.node.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.protocol;
 

@@ -1,7 +1,26 @@
 /** Parts of messages and settings. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.admin.*", "dev.slipway.backup.*", "dev.slipway.bitnami.*", "dev.slipway.connect.*", "dev.slipway.embedded.*", "dev.slipway.exposure.*", "dev.slipway.junit5.*", "dev.slipway.k3s.*", "dev.slipway.kubernetes.*", "dev.slipway.mesh.*", "dev.slipway.monitoring.*", "dev.slipway.node.*", "dev.slipway.page.*", "dev.slipway.registry.*", "dev.slipway.spring.*", "dev.slipway.strimzi.*", "dev.slipway.testkit.*", "dev.slipway.verify.*"})
+    consumers = {
+      "dev.slipway.admin.*",
+      "dev.slipway.backup.*",
+      "dev.slipway.bitnami.*",
+      "dev.slipway.connect.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.exposure.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.k3s.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.mesh.*",
+      "dev.slipway.monitoring.*",
+      "dev.slipway.node.*",
+      "dev.slipway.page.*",
+      "dev.slipway.registry.*",
+      "dev.slipway.spring.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.testkit.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.text;
 

@@ -1,7 +1,15 @@
 /** The users of a plan, and the permissions and quotas that belong to no single user. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.admin.*", "dev.slipway.embedded.*", "dev.slipway.junit5.*", "dev.slipway.kubernetes.*", "dev.slipway.mesh.*", "dev.slipway.strimzi.*", "dev.slipway.verify.*"})
+    consumers = {
+      "dev.slipway.admin.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.mesh.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.user;
 

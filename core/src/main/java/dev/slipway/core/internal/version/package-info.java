@@ -1,7 +1,17 @@
 /** Finds and compares the versions of servers and libraries. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.admin.*", "dev.slipway.bitnami.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*", "dev.slipway.node.*", "dev.slipway.spring.*", "dev.slipway.strimzi.*", "dev.slipway.testkit.*", "dev.slipway.verify.*"})
+    consumers = {
+      "dev.slipway.admin.*",
+      "dev.slipway.bitnami.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.node.*",
+      "dev.slipway.spring.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.testkit.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.version;
 

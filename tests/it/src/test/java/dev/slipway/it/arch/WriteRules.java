@@ -164,8 +164,7 @@ final class WriteRules {
     return (owner.startsWith(ADMIN)
             && KAFKA_WRITERS.contains(owner)
             && !access.getOriginOwner().getName().startsWith(ADMIN))
-        || (owner.equals(BASE + "admin.internal.request.KafkaRequests")
-            && name.equals("configure"))
+        || (owner.equals(BASE + "admin.internal.request.KafkaRequests") && name.equals("configure"))
         || (target.getOwner().isAssignableTo(BASE + "core.internal.admin.ClusterAdmin$Factory")
             && name.equals("open"))
         || (owner.equals(KUBERNETES + "session.NodeRequests") && name.equals("admin"));
@@ -175,14 +174,18 @@ final class WriteRules {
       noClasses()
           .that(
               not(Rules.within(
-                      BASE + "core.migration.ZnodeWriter", BASE + "core.internal.protocol.ZooKeeperClient"))
+                      BASE + "core.migration.ZnodeWriter",
+                      BASE + "core.internal.protocol.ZooKeeperClient"))
                   .as("are not ZnodeWriter"))
           .should()
           .accessTargetWhere(
               describe(
                   "writes a znode",
                   access ->
-                      access.getTargetOwner().getName().equals(BASE + "core.internal.protocol.ZooKeeperClient")
+                      access
+                              .getTargetOwner()
+                              .getName()
+                              .equals(BASE + "core.internal.protocol.ZooKeeperClient")
                           && access.getName().matches("create|set|delete")))
           .because("ZnodeWriter submits each change to the admission of its access");
 }

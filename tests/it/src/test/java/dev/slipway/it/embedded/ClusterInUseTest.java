@@ -93,7 +93,8 @@ class ClusterInUseTest {
                             "*"))))
         .all()
         .get();
-    new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(MOVING.topic(), 1));
+    new TopicWriter(KafkaRequests.of(admin))
+        .awaitLeaders(TopicReader.partitions(MOVING.topic(), 1));
     for (String broker : List.of("0", "1")) {
       admin
           .incrementalAlterConfigs(

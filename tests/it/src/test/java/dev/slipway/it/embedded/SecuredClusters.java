@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.protocol.SecurityRequests;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.testing.Permissions;

@@ -96,12 +96,12 @@ class TopicChangesTest {
     List<Delta> submitted = new ArrayList<>();
     ClusterAdmin refusing =
         admin.subjectTo(write -> {
-              submitted.addAll(write.deltas());
-              if (write.deltas().stream()
-                  .anyMatch(delta -> !delta.path().matches("partitions|replicas"))) {
-                throw new ApplyException(FailureCode.NOT_APPROVED, "refused");
-              }
-            });
+          submitted.addAll(write.deltas());
+          if (write.deltas().stream()
+              .anyMatch(delta -> !delta.path().matches("partitions|replicas"))) {
+            throw new ApplyException(FailureCode.NOT_APPROVED, "refused");
+          }
+        });
     List<TopicPlan> next =
         List.of(new TopicPlan("admitted", 2, 1, true, Map.of("retention.ms", "1000")));
 

@@ -178,8 +178,7 @@ class TwinTest {
         });
         assertThat(values)
             .containsExactlyInAnyOrder("0 country-0", "1 country-7", "1 country-8", "1 country-9");
-        assertThat(consumer.endOffsets(TopicReader.partitions("salaries", 1)))
-            .containsValue(0L);
+        assertThat(consumer.endOffsets(TopicReader.partitions("salaries", 1))).containsValue(0L);
       }
 
       admin.createTopics(List.of(new NewTopic("late", 1, (short) 1))).all().get();

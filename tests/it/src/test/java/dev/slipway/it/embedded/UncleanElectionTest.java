@@ -91,8 +91,7 @@ class UncleanElectionTest {
                             .toList()))) {
       KafkaRequests requests = KafkaRequests.of(admin);
       Until.met(() ->
-          own.leaderless().stream()
-              .anyMatch(partition -> partition.topic().equals("ledger")));
+          own.leaderless().stream().anyMatch(partition -> partition.topic().equals("ledger")));
       PartitionReplicas ledger =
           own.leaderless().stream()
               .filter(partition -> partition.topic().equals("ledger"))

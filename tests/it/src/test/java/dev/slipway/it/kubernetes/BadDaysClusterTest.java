@@ -282,7 +282,7 @@ class BadDaysClusterTest {
                 && partition.isr().size() == 2;
     Until.met(() -> SlowFollowers.partitions(admin).anyMatch(ofDead));
     List<TopicPartitionInfo> before = SlowFollowers.partitions(admin).toList();
-    assertThat(new KafkaAdmin(KafkaRequests.of(admin)).replicas().changeLeadersOf(3))
+    assertThat(new KafkaAdmin(KafkaRequests.of(admin)).changeLeadersOf(3))
         .isEqualTo(before.stream().filter(ofDead).count());
     Until.met(() -> {
       List<TopicPartitionInfo> after = SlowFollowers.partitions(admin).toList();

@@ -185,8 +185,8 @@ class ForeignClusterTest {
                   AclPermissionType.ALLOW));
       admin.createAcls(acls).all().get();
       for (String topic : List.of("pay-in", "pay-accounts")) {
-new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(topic, 2));
-}
+        new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(topic, 2));
+      }
       Until.met(() ->
           as("audit", USERS).read().omissions().stream()
               .noneMatch(line -> line.contains("can't be read")));

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.it.embedded.SecuredClusters;

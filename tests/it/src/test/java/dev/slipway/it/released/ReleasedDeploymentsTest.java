@@ -2,6 +2,8 @@ package dev.slipway.it.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.security.Credentials;
+import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -9,8 +11,6 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.credential.AcceptedPasswords;
 import dev.slipway.kubernetes.internal.image.NodeAgent;

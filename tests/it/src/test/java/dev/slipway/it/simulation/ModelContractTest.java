@@ -277,11 +277,10 @@ class ModelContractTest {
         request(
             "move",
             admin ->
-                admin
-                    .place(
-                        List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
-                        LIMIT,
-                        left -> {})),
+                admin.place(
+                    List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
+                    LIMIT,
+                    left -> {})),
         Map.entry(
             "cancel a finished move",
             brokers -> {
@@ -296,11 +295,8 @@ class ModelContractTest {
         request(
             "move to nowhere",
             admin ->
-                admin
-                    .place(
-                        List.of(new PartitionReplicas("moved", 0, List.of(7), 0)),
-                        LIMIT,
-                        left -> {})),
+                admin.place(
+                    List.of(new PartitionReplicas("moved", 0, List.of(7), 0)), LIMIT, left -> {})),
         Map.entry("stop", brokers -> brokers.stop.run()),
         request(
             "create with a broker down",

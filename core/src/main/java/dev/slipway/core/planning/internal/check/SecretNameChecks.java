@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.user.CredentialNames;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.MonitoringSpec;
@@ -19,7 +20,6 @@ import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
-import dev.slipway.core.internal.security.Credentials;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -316,7 +316,8 @@ public final class KafkaAdmin implements ClusterAdmin {
       return Response.of(() -> new Features(kafka).raise(highest, timeout, before))
           .get("features can't be upgraded");
     } catch (LinkageError e) {
-      throw new IncompleteOperationException("upgrading features requires kafka-clients 3.3 or later", e);
+      throw new IncompleteOperationException(
+          "upgrading features requires kafka-clients 3.3 or later", e);
     }
   }
 
@@ -336,7 +337,8 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       return new ControllerMembership(kafka, planned, Duration.ZERO).changes();
     } catch (LinkageError e) {
-      throw new IncompleteOperationException("reading the voters requires kafka-clients 3.9 or later", e);
+      throw new IncompleteOperationException(
+          "reading the voters requires kafka-clients 3.9 or later", e);
     }
   }
 

@@ -10,9 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Creates cluster administrators that use the Kafka admin client.
- */
+/** Creates cluster administrators that use the Kafka admin client. */
 public final class KafkaAdminFactory implements ClusterAdmin.Factory {
   // The first responses of a busy broker take more than a second, and a request that times out
   // earlier starts again. With this limit a request can take nearly two seconds.

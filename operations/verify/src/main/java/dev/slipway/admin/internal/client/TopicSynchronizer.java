@@ -70,7 +70,9 @@ final class TopicSynchronizer {
     }
     if (!problems.isEmpty()) {
       String message = "topics are not as planned: [" + ShortList.of(problems, 10) + "]";
-      throw wasRefused ? new RequestRefusedException(message) : new IncompleteOperationException(message);
+      throw wasRefused
+          ? new RequestRefusedException(message)
+          : new IncompleteOperationException(message);
     }
   }
 

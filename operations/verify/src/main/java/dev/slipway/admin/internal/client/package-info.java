@@ -1,5 +1,10 @@
-/** The implementation of {@link dev.slipway.core.internal.admin.ClusterAdmin} with Kafka's admin client. Start at {@link dev.slipway.admin.internal.client.KafkaAdmin}. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.bitnami.*", "dev.slipway.node.*", "dev.slipway.verify.*"})
+/**
+ * The implementation of {@link dev.slipway.core.internal.admin.ClusterAdmin} with Kafka's admin
+ * client. Start at {@link dev.slipway.admin.internal.client.KafkaAdmin}.
+ */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.bitnami.*", "dev.slipway.node.*", "dev.slipway.verify.*"})
 @NullMarked
 package dev.slipway.admin.internal.client;
 

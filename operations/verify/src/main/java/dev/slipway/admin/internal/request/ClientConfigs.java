@@ -32,8 +32,8 @@ public final class ClientConfigs {
   private final int connectionMillis;
 
   /**
-   * Creates the configurations of clients whose work ends at a deadline. Each request gets more time on an overloaded
-   * machine, since one that times out starts again from the beginning.
+   * Creates the configurations of clients whose work ends at a deadline. Each request gets more
+   * time on an overloaded machine, since one that times out starts again from the beginning.
    */
   public ClientConfigs(Door door, Deadline deadline) {
     int share = TimeLimit.millis(deadline.limit()) / REQUESTS;

@@ -4,7 +4,16 @@
  */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.backup.*", "dev.slipway.bitnami.*", "dev.slipway.junit5.*", "dev.slipway.node.*", "dev.slipway.page.*", "dev.slipway.spring.*", "dev.slipway.testkit.*", "dev.slipway.verify.*"})
+    consumers = {
+      "dev.slipway.backup.*",
+      "dev.slipway.bitnami.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.node.*",
+      "dev.slipway.page.*",
+      "dev.slipway.spring.*",
+      "dev.slipway.testkit.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.admin.internal.request;
 

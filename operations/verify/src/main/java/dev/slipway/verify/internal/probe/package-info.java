@@ -1,4 +1,6 @@
-/** The probes of a verification. Start at {@link dev.slipway.verify.internal.probe.ClusterVerifier}. */
+/**
+ * The probes of a verification. Start at {@link dev.slipway.verify.internal.probe.ClusterVerifier}.
+ */
 @NullMarked
 package dev.slipway.verify.internal.probe;
 

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.admin.UserUpdate;
+import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.internal.security.StoredUsers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.Ownership;

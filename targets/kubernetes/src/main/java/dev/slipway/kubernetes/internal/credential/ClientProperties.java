@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.internal.user.IssuerSettings;
 import dev.slipway.core.model.Authentication;
@@ -9,7 +10,6 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.internal.security.Credentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,9 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.credential.CipherSuites;
+import dev.slipway.core.internal.security.CredentialIssuer;
+import dev.slipway.core.internal.security.Credentials;
+import dev.slipway.core.internal.security.GivenCertificate;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerPlan;
@@ -9,9 +12,6 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.core.internal.security.CredentialIssuer;
-import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.security.GivenCertificate;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.change.ChangeItem;

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.security.CredentialIssuer;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
-import dev.slipway.core.internal.security.CredentialIssuer;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.trust.ListenerTrust;
 import dev.slipway.core.internal.user.TrustStores;
 import dev.slipway.core.model.ListenerSecuritySpec;
@@ -7,7 +8,6 @@ import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
-import dev.slipway.core.internal.security.Credentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.Map;

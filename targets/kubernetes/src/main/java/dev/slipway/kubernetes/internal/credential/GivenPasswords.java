@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import io.fabric8.kubernetes.api.model.Secret;

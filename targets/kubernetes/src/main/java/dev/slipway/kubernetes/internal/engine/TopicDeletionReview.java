@@ -59,8 +59,7 @@ public record TopicDeletionReview(
     try (KubernetesAccess access = new KubernetesAccess(target, plan);
         ClusterAdmin admin = access.admin()) {
       found.putAll(
-          admin.partitions().stream()
-              .collect(Collectors.groupingBy(PartitionReplicas::topic)));
+          admin.partitions().stream().collect(Collectors.groupingBy(PartitionReplicas::topic)));
     }
     NameSuggestion similar = new NameSuggestion(found.keySet());
     found.keySet().retainAll(topics);

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;

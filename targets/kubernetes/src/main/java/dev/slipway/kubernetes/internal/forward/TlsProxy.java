@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
 import dev.slipway.kubernetes.internal.stream.TlsStream;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -251,8 +251,8 @@ final class NodeMove implements VolumeReplacement {
   @Override
   public void copy(NodePlan node, Runnable restart) {
     if (isOfBrokers() && rollout.throttle().perSecond().isPresent()) {
-      rollout.withAllBrokers(admin ->
-          rollout.throttle().set(admin, safety(admin, false).topics(node.id())));
+      rollout.withAllBrokers(
+          admin -> rollout.throttle().set(admin, safety(admin, false).topics(node.id())));
     }
     try {
       restart.run();

@@ -43,8 +43,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
           .read(
               NotCompared.Kind.INTERRUPTED_TOPICS,
               admin ->
-                  new TemporaryReplicas(
-                          admin, cluster.throttle(), cluster.context().tracker())
+                  new TemporaryReplicas(admin, cluster.throttle(), cluster.context().tracker())
                       .single(cluster.running().orElseThrow().brokerIds()))
           .orElse(List.of())
           .stream()
@@ -86,8 +85,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
     if (!rollout.annotations().read(StateField.SECOND_COPIES).isEmpty()) {
       rollout.setTopics(Optional.empty());
       rollout.withAllBrokers(admin ->
-          new TemporaryReplicas(admin, rollout.throttle(), rollout.context().tracker())
-              .remove());
+          new TemporaryReplicas(admin, rollout.throttle(), rollout.context().tracker()).remove());
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.TargetContext;

@@ -219,8 +219,7 @@ final class UpdateTopics implements DeploymentStep {
 
   private static void reportLeaderless(ClusterAdmin admin, ProgressTracker tracker) {
     List<PartitionReplicas> partitions =
-        Deadline.exact(ELECTION)
-            .poll(Duration.ofMillis(500), admin::leaderless, List::isEmpty);
+        Deadline.exact(ELECTION).poll(Duration.ofMillis(500), admin::leaderless, List::isEmpty);
     if (!partitions.isEmpty()) {
       tracker.warn(
           "partitions",

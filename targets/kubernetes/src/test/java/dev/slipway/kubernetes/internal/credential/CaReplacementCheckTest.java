@@ -5,9 +5,9 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import io.fabric8.kubernetes.api.model.Pod;

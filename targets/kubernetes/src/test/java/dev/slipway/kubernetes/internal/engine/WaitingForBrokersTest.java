@@ -24,7 +24,8 @@ class WaitingForBrokersTest {
   @Test
   void reportsLastFailureAtTimeout() {
     assertThatThrownBy(() ->
-            RegisteredBrokers.await("c", 3, new FailingClusterAdmin(9, REASON).client(), shortTracker()))
+            RegisteredBrokers.await(
+                "c", 3, new FailingClusterAdmin(9, REASON).client(), shortTracker()))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContainingAll("Cluster 'c'", REASON);

@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -9,7 +10,6 @@ import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Names;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
