@@ -12,6 +12,7 @@
       "dev.slipway.embedded.*",
       "dev.slipway.junit5.*",
       "dev.slipway.kubernetes.*",
+      "dev.slipway.node.*",
       "dev.slipway.page.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"
