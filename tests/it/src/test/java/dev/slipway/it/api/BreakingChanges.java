@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * <p>These changes are compatible: additions, deprecation, other values of constants, parameters
  * that may also be null, new default values of annotation elements, methods that lose the modifier
- * final or abstract, and members that move to a supertype.
+ * final or abstract, members that move to a supertype, and a new class below a superclass.
  */
 final class BreakingChanges {
   /** The interfaces that only Slipway implements: builders and the stages of the fluent API. */
@@ -98,14 +98,23 @@ final class BreakingChanges {
         .flatMap(changes -> changes);
   }
 
-  private static Stream<String> restricted(Type before, Type now) {
+  private Stream<String> restricted(Type before, Type now) {
     return Stream.concat(
         before.declaration().stream()
-            .filter(word -> !RESTRICTIONS.contains(word) && !now.declaration().contains(word))
+            .filter(word -> !RESTRICTIONS.contains(word) && !declares(now, word))
             .map(word -> "no longer " + word),
         now.declaration().stream()
             .filter(word -> RESTRICTIONS.contains(word) && !before.declaration().contains(word))
             .map(word -> "now " + word));
+  }
+
+  /** Checks for a word in a declaration. A supertype may also be inherited. */
+  private boolean declares(Type type, String word) {
+    return type.declaration().contains(word)
+        || (!word.matches("[a-z]+")
+            && type.declaration().stream()
+                .flatMap(supertype -> Stream.ofNullable(present.get(supertype)))
+                .anyMatch(supertype -> declares(supertype, word)));
   }
 
   private Stream<String> removed(String name, Type before) {
