@@ -20,6 +20,15 @@ class ReleasedApiTest {
   private static final Set<String> REMOVED =
       Set.of("dev.slipway.core.json.SpecDocument: removed public static String spell(String)");
 
+  /** The types that no manual has shown, and that are internal or deleted. */
+  private static final String INTERNAL =
+      "dev\\.slipway\\.(core\\.(internal|replica|security)\\..*"
+          + "|(core\\.probe\\.(BrokerQuestion|BrokersUnavailableException|ClusterAdmin|ControllerLook"
+          + "|FlexibleInput|FourLetterWord|MetadataLogClient|Pem|SecurityRequests|ServerStatus"
+          + "|UserUpdate|ZooKeeperClient)"
+          + "|verify\\.(ClusterVerifier|KafkaAdminFactory|KafkaClients|PartitionLeaders))(\\$.*)?)"
+          + ": removed";
+
   @ParameterizedTest
   @EnumSource
   void hasNoBreakingChange(Release release) throws IOException {
@@ -27,7 +36,7 @@ class ReleasedApiTest {
 
     assertThat(released.lines()).hasSizeGreaterThan(2_000);
     assertThat(BreakingChanges.between(released, presentApi()))
-        .filteredOn(change -> !REMOVED.contains(change))
+        .filteredOn(change -> !REMOVED.contains(change) && !change.matches(INTERNAL))
         .as(
             "changes that break released programs (expected: none). Keep what was removed, mark it"
                 + " @Deprecated and let it call its replacement; make new methods of interfaces"
@@ -163,6 +172,7 @@ class ReleasedApiTest {
   void ignoresCompatibleChanges() {
     String released =
         """
+        a.Failure: public class extends IllegalStateException
         a.Mark: public annotation
           public abstract String value()
         a.Plan: public final class
@@ -177,6 +187,8 @@ class ReleasedApiTest {
         """;
     String present =
         """
+        a.Base: public abstract class extends IllegalStateException
+        a.Failure: public class extends a.Base
         a.Mark: public annotation deprecated
           public abstract String value() default
           public abstract int size() default

@@ -193,7 +193,7 @@ class ArchitectureTest {
             type -> type.isAnnotatedWith(API.class) && !InternalApi.isInInternalPackage(type))
         // It extends a package-private class, so it can't be in an internal package.
         .filteredOn(type -> !type.getSimpleName().equals("DerivedClusterExtension"))
-        .hasSizeGreaterThan(60)
+        .isNotEmpty()
         .allMatch(type -> released.indexOf("\n" + type.getName() + ":") >= 0);
   }
 

@@ -86,7 +86,6 @@ final class WriteRules {
           // The layer of requests, and ClusterAdmin. They use the client that their caller has
           // opened.
           BASE + "core.internal.admin.ClusterAdmin",
-          ADMIN + "KafkaAdminFactory",
           BASE + "admin.internal.request.KafkaRequests",
           BASE + "admin.internal.request.TopicWriter",
           ADMIN + "ControllerMembership",
