@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
@@ -14,10 +15,9 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.VerificationReport;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -69,9 +69,9 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
       if (isKept) {
         new CertificateReloader(plan, this, admin).deleteStoredPaths();
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "The ACLs, passwords and quotas of cluster '"
               + plan.cluster().name()
               + "' can't be set: "

@@ -1,5 +1,7 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.internal.time.Deadline;
@@ -10,9 +12,8 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.io.IOException;
@@ -67,9 +68,9 @@ record ScramPasswords(ClusterPlan plan, Deadline limit) {
           admin.changePasswords(mechanism, changes);
         }
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          e instanceof RequestRefusedException ? FailureCode.KAFKA_REFUSED : FailureCode.TIMED_OUT,
+          e.code(),
           "The SCRAM passwords of cluster '" + plan.name() + "' can't be set: " + e.getMessage(),
           List.of(),
           e);

@@ -5,8 +5,7 @@
       "dev.slipway.bitnami.*",
       "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
-      "dev.slipway.spring.*",
-      "dev.slipway.verify.*"
+      "dev.slipway.spring.*"
     })
 @NullMarked
 package dev.slipway.core.internal.sasl;

@@ -2,6 +2,9 @@ package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.trust.ListenerTrust;
@@ -9,10 +12,10 @@ import dev.slipway.core.internal.user.TrustStores;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.Pem;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -104,7 +107,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
   }
 
   private List<BrokerListener> running() {
-    Set<Integer> registered = admin.replicas().racks().keySet();
+    Set<Integer> registered = admin.racks().keySet();
     List<BrokerListener> listeners = new ArrayList<>();
     for (BrokerPlan broker : plan.cluster().brokers()) {
       for (ListenerPlan listener : plan.tlsListeners()) {
@@ -216,7 +219,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
                 .toList(),
             false);
     if (!errors.isEmpty()) {
-      throw new IllegalStateException(String.join("; ", errors));
+      throw new IncompleteOperationException(String.join("; ", errors));
     }
   }
 
@@ -240,7 +243,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
     settings.forEach((broker, paths) -> {
       try {
         admin.change(broker, paths, RESPONSE);
-      } catch (IllegalStateException e) {
+      } catch (KafkaRequestException e) {
         errors.add(String.valueOf(e.getMessage()));
       }
     });

@@ -1,6 +1,6 @@
 package dev.slipway.core.internal.trust;
 
-import dev.slipway.core.probe.Pem;
+import dev.slipway.core.internal.pem.Pem;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.Pem;
+import dev.slipway.core.internal.pem.Pem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@
 @API(
     status = API.Status.INTERNAL,
     consumers = {
+      "dev.slipway.admin.*",
       "dev.slipway.backup.*",
       "dev.slipway.kubernetes.*",
-      "dev.slipway.strimzi.*",
-      "dev.slipway.verify.*"
+      "dev.slipway.strimzi.*"
     })
 @NullMarked
 package dev.slipway.core.internal.write;

@@ -1,13 +1,14 @@
 package dev.slipway.verify.existing;
 
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.admin.internal.request.ClientLibrary;
+import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.verify.KafkaClients;
-import dev.slipway.verify.internal.request.KafkaErrors;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
 
   private <T> T create(Supplier<T> client) {
     try {
-      return KafkaClients.making(client);
+      return ClientLibrary.create(client);
     } catch (KafkaException e) {
       if (isOfJaas(e)) {
         // Kafka's message can have parts of the password.
@@ -113,9 +114,9 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
 
   /** Returns the exception for a request without which nothing can be done. */
   NotReadyException failure(String request, Throwable cause) {
-    IllegalStateException failure = KafkaErrors.failure(request, cause);
+    KafkaRequestException failure = KafkaErrors.failure(request, cause);
     return new NotReadyException(
-        FailureCode.TIMED_OUT,
+        failure.code(),
         context()
             + failure.getMessage()
             + "\n  fix: "

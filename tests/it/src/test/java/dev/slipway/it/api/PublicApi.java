@@ -25,7 +25,7 @@ import org.apiguardian.api.API;
  * sorted line for each member.
  *
  * <p>Members that a public type inherits from a type that is not public count as its own. Members
- * of {@code Object} and names of parameters are left out. So are internal types.
+ * of {@code Object} and names of parameters are left out. So are internal packages.
  */
 final class PublicApi {
   private static final int MODIFIERS =
@@ -58,7 +58,6 @@ final class PublicApi {
         && !type.isAnonymousClass()
         && !type.isLocalClass()
         && !(type.getPackageName() + ".").contains(".internal.")
-        && !isMarkedInternal(type)
         && (around == null || isVisible(around));
   }
 

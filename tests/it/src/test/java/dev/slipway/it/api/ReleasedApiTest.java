@@ -115,6 +115,7 @@ class ReleasedApiTest {
   void ignoresCompatibleChanges() {
     String released =
         """
+        a.Failure: public class extends IllegalStateException
         a.Mark: public annotation
           public abstract String value()
         a.Plan: public final class
@@ -129,6 +130,8 @@ class ReleasedApiTest {
         """;
     String present =
         """
+        a.Base: public abstract class extends IllegalStateException
+        a.Failure: public class extends a.Base
         a.Mark: public annotation deprecated
           public abstract String value() default
           public abstract int size() default

@@ -7,15 +7,20 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
+import com.tngtech.archunit.core.domain.TryCatchBlock;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -54,21 +59,22 @@ final class Rules {
               Map.entry("mesh.osm", List.of("core", "kubernetes")),
               Map.entry("mesh.istio", List.of("core", "kubernetes")),
               Map.entry("tls", List.of("core")),
-              Map.entry("page", List.of("core", "verify")),
-              Map.entry("verify", List.of("core")),
-              Map.entry("backup", List.of("core", "verify")),
+              Map.entry("page", List.of("core", "admin")),
+              Map.entry("admin", List.of("core")),
+              Map.entry("verify", List.of("core", "admin")),
+              Map.entry("backup", List.of("core", "admin")),
               Map.entry("embedded", List.of("core", "node")),
-              Map.entry("node", List.of("core", "verify")),
+              Map.entry("node", List.of("core", "admin", "verify")),
               Map.entry("kubernetes", List.of("core")),
               Map.entry("monitoring", List.of("core", "kubernetes")),
               Map.entry("k3s", List.of("core", "kubernetes")),
               Map.entry("strimzi", List.of("core", "exposure", "kubernetes", "verify")),
-              Map.entry("bitnami", List.of("core", "exposure", "kubernetes", "verify")),
+              Map.entry("bitnami", List.of("core", "exposure", "kubernetes", "admin", "verify")),
               Map.entry("connect", List.of("core", "embedded", "testkit")),
               Map.entry("registry", List.of("core", "embedded", "testkit")),
-              Map.entry("testkit", List.of("core", "dsl", "verify")),
-              Map.entry("spring", List.of("core", "junit5", "testkit", "verify")),
-              Map.entry("junit5", List.of("core", "dsl", "testkit", "verify"))));
+              Map.entry("testkit", List.of("core", "dsl", "admin")),
+              Map.entry("spring", List.of("core", "junit5", "testkit", "admin")),
+              Map.entry("junit5", List.of("core", "dsl", "testkit", "admin", "verify"))));
 
   private static final DescribedPredicate<JavaClass> PURE =
       resideInAnyPackage(
@@ -82,7 +88,7 @@ final class Rules {
               BASE + "core.internal.plan..",
               BASE + "core.planning..",
               BASE + "core.problem..",
-              BASE + "core.replica..",
+              BASE + "core.internal.replica..",
               BASE + "core.json..",
               BASE + "core.internal.settings..",
               BASE + "dsl..",
@@ -211,6 +217,8 @@ final class Rules {
                 ONE_LAYER_WAITS_FOR_KAFKA,
                 TOPICS_HAVE_ONE_READER_AND_WRITER,
                 FAILURES_STATE_THEIR_CODE,
+                KAFKA_FAILURES_ARE_CAUGHT_BY_TYPE,
+                CODES_ARE_NOT_READ_FROM_CAUSES,
                 ONLY_DEADLINE_WAITS,
                 FIXED_DELAYS_ARE_LISTED,
                 CALLERS_ARE_NOT_INSPECTED,
@@ -343,16 +351,16 @@ final class Rules {
           .resideInAnyPackage(BASE + "core..", "..fixture.core..")
           .and(
               not(within(
-                      BASE + "core.probe.FourLetterWord",
+                      BASE + "core.internal.protocol.FourLetterWord",
                       BASE + "core.internal.protocol.KafkaProtocolClient",
-                      BASE + "core.probe.BrokerQuestion",
-                      BASE + "core.probe.DescribeQuorumClient",
-                      BASE + "core.probe.ControllerLook",
+                      BASE + "core.internal.protocol.BrokerQuestion",
+                      BASE + "core.internal.protocol.DescribeQuorumClient",
+                      BASE + "core.internal.protocol.ControllerLook",
                       BASE + "core.internal.protocol.AcceptedIssuers",
                       BASE + "core.internal.protocol.TlsSockets",
-                      BASE + "core.probe.SecurityRequests",
-                      BASE + "core.probe.Pem",
-                      BASE + "core.probe.ZooKeeperClient",
+                      BASE + "core.internal.protocol.SecurityRequests",
+                      BASE + "core.internal.pem.Pem",
+                      BASE + "core.internal.protocol.ZooKeeperClient",
                       BASE + "core.internal.log.Console",
                       BASE + "core.internal.version.Artifact",
                       BASE + "core.internal.version.KafkaJars",
@@ -535,7 +543,7 @@ final class Rules {
                           && !call.getOriginOwner().isAssignableTo(Throwable.class)))
           .because("a message contains the value and the expectation");
 
-  private static final String REQUESTS = BASE + "verify.internal.request";
+  private static final String REQUESTS = BASE + "admin.internal.request";
   private static final String ADMIN = "org.apache.kafka.clients.admin";
 
   /** The agent runs in a broker, and the examples show only the public API. */
@@ -613,6 +621,59 @@ final class Rules {
                           .getFullName()
                           .matches(".*\\.(NotReady|Apply)Exception\\.<init>\\(java.lang.String.*")))
           .because("callers decide by the code, and a default is often wrong");
+
+  /** The classes that work with a cluster. Patches and templates only convert text. */
+  private static final DescribedPredicate<JavaClass> MAY_SEND_REQUESTS =
+      resideInAnyPackage(
+              BASE + "core..",
+              BASE + "admin..",
+              BASE + "verify..",
+              BASE + "kubernetes..",
+              BASE + "strimzi..",
+              BASE + "bitnami..")
+          .and(not(resideInAnyPackage("..patch..", "..template..")))
+          .or(describe("use an admin client", Rules::usesAdminClient));
+
+  private static boolean usesAdminClient(JavaClass type) {
+    return type.getDirectDependenciesFromSelf().stream()
+        .map(Dependency::getTargetClass)
+        .anyMatch(resideInAnyPackage(BASE + "admin..", BASE + "core.internal.admin"));
+  }
+
+  /** Checks for {@code Deployment.network}, which throws if a cluster has no network faults. */
+  private static boolean readsNetwork(TryCatchBlock block) {
+    return block.getAccessesContainedInTryBlock().stream()
+        .anyMatch(access -> access.getName().equals("network"));
+  }
+
+  static final ArchRule KAFKA_FAILURES_ARE_CAUGHT_BY_TYPE =
+      noCodeUnits()
+          .that()
+          .areDeclaredInClassesThat(MAY_SEND_REQUESTS.as("may send requests to Kafka"))
+          .should(
+              ArchCondition.<JavaCodeUnit>from(
+                  describe(
+                      "catch IllegalStateException, or test for it",
+                      code ->
+                          Stream.concat(
+                                  code.getTryCatchBlocks().stream()
+                                      .filter(block -> !readsNetwork(block))
+                                      .flatMap(block -> block.getCaughtThrowables().stream()),
+                                  code.getInstanceofChecks().stream()
+                                      .map(InstanceofCheck::getRawType))
+                              .anyMatch(type -> type.isEquivalentTo(IllegalStateException.class)))))
+          .because("a failed request is a KafkaRequestException, and a bug must not look like one");
+
+  static final ArchRule CODES_ARE_NOT_READ_FROM_CAUSES =
+      noClasses()
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "reads a cause in the method code()",
+                  access ->
+                      access.getName().equals("getCause")
+                          && access.getOrigin().getName().equals("code")))
+          .because("a handler states the code, and takes that of a request from its exception");
 
   static final ArchRule ONLY_DEADLINE_WAITS =
       noClasses()

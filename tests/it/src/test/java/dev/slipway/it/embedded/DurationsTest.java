@@ -10,12 +10,12 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.BrokerQuestion;
+import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.BrokerQuestion;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -106,43 +106,17 @@ class DurationsTest {
             // Called by verify with the rest of its own limit.
             "Access.forbiddenPorts",
             "Access.plaintext",
-            "BrokerQuestion.advertised",
-            "BrokerQuestion.ownSettings",
-            "BrokerQuestion.whoAnswers",
             // Settings of Prometheus, which the DurationsTest of the module monitoring tests.
             "Builder.alertAfter",
             "Builder.gracePeriod",
             "Builder.interval",
             "Builder.patience",
             "Builder.retention",
-            // Uses TimeLimit.
-            "CertificateReloader.reload",
-            // Called with a fixed limit.
-            "BrokerQuestion.endOffsets",
-            "BrokerQuestion.metadataLevel",
-            "ClusterAdmin.change",
-            "ClusterAdmin.changeAll",
-            // Needs a cluster without ZooKeeper, so KraftTest tests it.
-            "ClusterAdmin.ensureMemberListeners",
-            "ClusterAdmin.ensureMembers",
-            "ClusterAdmin.ensureTopics",
-            // Called by a deployment with the rest of its limit; see CertificateRenewalTest.
-            "ClusterAdmin.ensureUsers",
-            "ClusterAdmin.finishUpgrade",
-            "ClusterAdmin.forgetOwnSettings",
-            "ClusterAdmin.forgetTopicSettings",
-            "ClusterAdmin.resetTopicSettings",
-            "ClusterAdmin.prepareProbes",
-            "ClusterVerifier.verify",
-            // Needs a cluster without ZooKeeper, so KraftTest tests it.
-            "ControllerLook.at",
             "Deployment.verify",
             "EmbeddedDeployment.verify",
             "EmbeddedTarget.readyWithin",
             "EmbeddedTarget.reused",
             "ExistingCluster.within",
-            "FourLetterWord.ask",
-            "FourLetterWord.status",
             // Use TimeLimit and the limits of verify, like the embedded target.
             "KubernetesDeployment.verify",
             "KubernetesTarget.keepOldFor",
@@ -152,7 +126,6 @@ class DurationsTest {
             "ProbeResult.failed",
             "ProbeResult.inconclusive",
             "ProbeResult.passed",
-            "ReplicaAdmin.place",
             // Use TimeLimit and the limits of verify too.
             "BitnamiRelease.readyWithin",
             "StrimziDeployment.verify",
@@ -266,12 +239,12 @@ class DurationsTest {
   @MethodSource("longDurations")
   void runsAdminOperationsWithLongLimit(Duration limit) {
     try (ClusterAdmin admin = ClusterAdmin.Factory.load().open(clientListener())) {
-      admin.prepareProbes(1, limit);
+      admin.prepareProbes(List.of(0), limit);
       admin.ensureTopics(kafka.plan().topics(), limit);
       admin.change(0, Map.of("log.cleaner.threads", Optional.empty()), limit);
       admin.forgetOwnSettings(List.of(0), limit);
       admin.forgetTopicSettings(Map.of("gone", Set.of("retention.ms")), limit);
-      admin.replicas().place(List.of(), limit, left -> {});
+      admin.place(List.of(), limit, left -> {});
 
       assertThat(admin.whyNotComplete(1)).isEmpty();
     }

@@ -4,19 +4,18 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.BrokerQuestion;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.kubernetes.internal.agent.ReplicaLogClient;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,8 +76,6 @@ class LogEndTest {
               List.of(LEDGER.name()),
               (name, end) -> ends.add(new LogEnd(end.epoch(), end.offset())));
     }
-    assertThat(BrokerQuestion.endOffsets(address, security, List.of(LEDGER), Until.LIMIT))
-        .containsEntry(LEDGER, ends.get(0).offset());
     return ends.get(0);
   }
 }

@@ -6,6 +6,7 @@ import static dev.slipway.exposure.Exposures.portForward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.model.AclSpec;
@@ -26,7 +27,6 @@ import dev.slipway.testing.Clients;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;
 import dev.slipway.verify.existing.Twin;
@@ -169,7 +169,7 @@ class TwinTest {
         assertThat(existing.copyRecords(copy, 4, "countries")).isEqualTo(4);
 
         List<String> values = new ArrayList<>();
-        consumer.assign(PartitionLeaders.of("countries", 2).toList());
+        consumer.assign(TopicReader.partitions("countries", 2));
         Until.met(() -> {
           consumer
               .poll(Duration.ofMillis(100))
@@ -178,8 +178,7 @@ class TwinTest {
         });
         assertThat(values)
             .containsExactlyInAnyOrder("0 country-0", "1 country-7", "1 country-8", "1 country-9");
-        assertThat(consumer.endOffsets(PartitionLeaders.of("salaries", 1).toList()))
-            .containsValue(0L);
+        assertThat(consumer.endOffsets(TopicReader.partitions("salaries", 1))).containsValue(0L);
       }
 
       admin.createTopics(List.of(new NewTopic("late", 1, (short) 1))).all().get();

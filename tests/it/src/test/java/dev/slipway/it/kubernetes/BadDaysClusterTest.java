@@ -5,16 +5,16 @@ import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.admin.internal.client.KafkaAdmin;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SpreadSpec;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -282,7 +282,7 @@ class BadDaysClusterTest {
                 && partition.isr().size() == 2;
     Until.met(() -> SlowFollowers.partitions(admin).anyMatch(ofDead));
     List<TopicPartitionInfo> before = SlowFollowers.partitions(admin).toList();
-    assertThat(new KafkaAdmin(KafkaRequests.of(admin)).replicas().changeLeadersOf(3))
+    assertThat(new KafkaAdmin(KafkaRequests.of(admin)).changeLeadersOf(3))
         .isEqualTo(before.stream().filter(ofDead).count());
     Until.met(() -> {
       List<TopicPartitionInfo> after = SlowFollowers.partitions(admin).toList();

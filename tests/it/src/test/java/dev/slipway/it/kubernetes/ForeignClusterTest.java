@@ -4,6 +4,9 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.problem.FailureCode;
@@ -11,7 +14,6 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.PartitionLeaders;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;
 import dev.slipway.verify.existing.Twin;
@@ -182,10 +184,9 @@ class ForeignClusterTest {
                   AclOperation.DESCRIBE_CONFIGS,
                   AclPermissionType.ALLOW));
       admin.createAcls(acls).all().get();
-      PartitionLeaders.serve(
-              admin,
-              Stream.of("pay-in", "pay-accounts").flatMap(topic -> PartitionLeaders.of(topic, 2)))
-          .get();
+      for (String topic : List.of("pay-in", "pay-accounts")) {
+        new TopicWriter(KafkaRequests.of(admin)).awaitLeaders(TopicReader.partitions(topic, 2));
+      }
       Until.met(() ->
           as("audit", USERS).read().omissions().stream()
               .noneMatch(line -> line.contains("can't be read")));

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -3,23 +3,23 @@ package dev.slipway.it.simulation;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.admin.internal.client.KafkaAdmin;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.request.KafkaRequests;
-import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -277,12 +277,10 @@ class ModelContractTest {
         request(
             "move",
             admin ->
-                admin
-                    .replicas()
-                    .place(
-                        List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
-                        LIMIT,
-                        left -> {})),
+                admin.place(
+                    List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
+                    LIMIT,
+                    left -> {})),
         Map.entry(
             "cancel a finished move",
             brokers -> {
@@ -297,12 +295,8 @@ class ModelContractTest {
         request(
             "move to nowhere",
             admin ->
-                admin
-                    .replicas()
-                    .place(
-                        List.of(new PartitionReplicas("moved", 0, List.of(7), 0)),
-                        LIMIT,
-                        left -> {})),
+                admin.place(
+                    List.of(new PartitionReplicas("moved", 0, List.of(7), 0)), LIMIT, left -> {})),
         Map.entry("stop", brokers -> brokers.stop.run()),
         request(
             "create with a broker down",
@@ -343,7 +337,7 @@ class ModelContractTest {
     List<Object> state =
         new ArrayList<>(
             List.of(
-                admin.replicas().racks(),
+                admin.racks(),
                 topics,
                 admin.whyNotComplete(3),
                 admin.whyNotRestart(0).isPresent()));

@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Advertised;
@@ -22,8 +24,6 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.InvalidPlanException;

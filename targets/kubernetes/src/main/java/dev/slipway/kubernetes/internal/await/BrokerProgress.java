@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.Backlog;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.Backlog;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.LogRecovery;
@@ -143,7 +143,7 @@ public final class BrokerProgress {
       return;
     }
     if (withOtherLeaders.add(pod.getMetadata().getUid())
-        && admin.replicas().changeLeadersOf(broker.id()) > 0) {
+        && admin.changeLeadersOf(broker.id()) > 0) {
       tracker.report(
           "await",
           broker.name() + " doesn't catch up, so other leaders were elected for its partitions");

@@ -1,12 +1,13 @@
 package dev.slipway.kubernetes.internal.await;
 
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
@@ -130,14 +131,14 @@ public record EmptyBrokers(
       return List.of();
     }
     try (ClusterAdmin admin = access.admin()) {
-      return admin.replicas().leaderless().stream()
+      return admin.leaderless().stream()
           .filter(partition ->
               partition.brokers().size() > 1
                   && partition.brokers().stream()
                       .map(waiting::get)
                       .anyMatch(wait -> wait != null && !wait.mayHaveLatest(partition.name())))
           .toList();
-    } catch (IllegalStateException | MissingProviderException unknown) {
+    } catch (KafkaRequestException | MissingProviderException unknown) {
       // The logs of the waiting brokers are reported anyway.
       return List.of();
     }

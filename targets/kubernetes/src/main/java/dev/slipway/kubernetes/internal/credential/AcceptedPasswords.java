@@ -4,7 +4,7 @@ import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.probe.UserUpdate;
+import dev.slipway.core.internal.admin.UserUpdate;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -94,9 +94,7 @@ final class EntityUpdate {
     try (KubernetesAccess access = new KubernetesAccess(target, deployed);
         ClusterAdmin admin = access.admin()) {
 
-      if (admin instanceof ExtendedAdmin own) {
-        own.connect();
-      }
+      admin.connect();
       // The stored specification may be a stage of an unfinished deployment, which it stays.
       ClusterSpec next =
           request.current().equals(stored)
@@ -289,7 +287,7 @@ final class EntityUpdate {
       });
     } catch (RuntimeException e) {
       RuntimeException failure =
-          e instanceof IllegalStateException ofKafka
+          e instanceof KafkaRequestException ofKafka
               ? Failures.ofKafka(target.cluster(), ofKafka)
               : e;
       locked.recordFailure(failure);

@@ -1,19 +1,18 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.NodeDiagnosis;
 import dev.slipway.kubernetes.internal.call.Call;
@@ -86,7 +85,7 @@ public final class PartitionRecovery {
 
   private static List<String> elect(
       PlannedElection election, ClusterAdmin admin, ProgressTracker tracker) {
-    admin.replicas().electUnclean(election.choice().leaders());
+    admin.electUnclean(election.choice().leaders());
     List<String> names = election.names();
     tracker.report(
         "partitions",
@@ -109,7 +108,7 @@ public final class PartitionRecovery {
           new NodeDiagnosis(target.client(), plan, access, watch).emptyBrokers().waiting();
       Set<Integer> withData = withData(target, plan, watch);
       withData.removeAll(waiting.keySet());
-      List<PartitionReplicas> offline = admin.replicas().leaderless();
+      List<PartitionReplicas> offline = admin.leaderless();
       List<PartitionReplicas> partitions =
           offline.stream().filter(partition -> partition.brokers().size() > 1).toList();
       Map<Integer, String> errors = new HashMap<>();
@@ -124,9 +123,9 @@ public final class PartitionRecovery {
               errors,
               LeaderChoice.waitingForEachOther(partitions, waiting)),
           admin);
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "Cluster '"
               + plan.name()
               + "': not all partitions are recovered: "
@@ -187,8 +186,7 @@ public final class PartitionRecovery {
   /** Names the transactions whose end an elected replica may lack. */
   private static void reportOpenTransactions(
       ClusterAdmin admin, Set<PartitionReplicas> elected, ProgressTracker tracker) {
-    List<String> open =
-        admin instanceof ExtendedAdmin own ? own.openTransactions(elected) : List.of();
+    List<String> open = admin.openTransactions(elected);
     if (!open.isEmpty()) {
       tracker.warn(
           "partitions",

@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.settings.NameSuggestion;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -59,8 +59,7 @@ public record TopicDeletionReview(
     try (KubernetesAccess access = new KubernetesAccess(target, plan);
         ClusterAdmin admin = access.admin()) {
       found.putAll(
-          admin.replicas().partitions().stream()
-              .collect(Collectors.groupingBy(PartitionReplicas::topic)));
+          admin.partitions().stream().collect(Collectors.groupingBy(PartitionReplicas::topic)));
     }
     NameSuggestion similar = new NameSuggestion(found.keySet());
     found.keySet().retainAll(topics);

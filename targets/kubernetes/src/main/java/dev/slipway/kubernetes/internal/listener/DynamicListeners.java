@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.listener;
 
 import dev.slipway.core.internal.plan.LiveListeners;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -143,7 +143,7 @@ public final class DynamicListeners {
    * queried.
    */
   private List<Change> changes() {
-    Set<Integer> asked = admin.replicas().racks().keySet();
+    Set<Integer> asked = admin.racks().keySet();
     Map<Integer, Map<String, SettingInForce>> inForce =
         admin.settings(
             BrokerListeners.SETTINGS,
@@ -258,7 +258,7 @@ public final class DynamicListeners {
 
   /** Returns the id of a broker that serves, if possible one whose own listeners don't change. */
   private int observer(List<Change> changed) {
-    Set<Integer> others = new TreeSet<>(admin.replicas().racks().keySet());
+    Set<Integer> others = new TreeSet<>(admin.racks().keySet());
     changed.forEach(change -> others.remove(change.broker));
     return others.stream()
         .filter(plan.brokerIds()::contains)

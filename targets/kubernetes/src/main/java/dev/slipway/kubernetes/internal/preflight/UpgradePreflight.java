@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.version.StoredSettings;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
@@ -113,21 +113,18 @@ public record UpgradePreflight(
 
   private Optional<StoredSettings> read(Supplier<ClusterAdmin> admin) {
     try (ClusterAdmin opened = admin.get()) {
-      if (opened instanceof ExtendedAdmin own) {
-        return Optional.of(own.storedSettings());
-      }
-      warnUnchecked("the admin client isn't that of slipway-verify");
+      return Optional.of(opened.storedSettings());
     } catch (MissingProviderException e) {
       // Only a diff gets here. A deployment needs that library.
       warnUnchecked("slipway-verify isn't on the class path");
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       NotReadyException unread =
           new NotReadyException(
               FailureCode.TIMED_OUT,
               "Cluster '%s' can't be upgraded to Kafka %s until its stored settings are checked: %s; nothing was changed\n  fix: repeat the call. If only one topic fails, check its settings with kafka-configs.sh, since an upgraded broker can't describe invalid ones"
                   .formatted(cluster, upgrade.to(), e.getMessage()),
               List.of());
-      // As the cause, a refusal would make the failure final. But another broker may respond.
+      // A refusal isn't final here, since another broker may respond.
       unread.addSuppressed(e);
       throw unread;
     }

@@ -1,16 +1,16 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.replica.MissingReplicas;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.MissingReplicas;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.state.StateField;
@@ -38,11 +38,10 @@ public record AddedReplicas(
   /**
    * Adds the missing replicas, and returns their topics when all of them are in sync.
    *
-   * @throws IllegalStateException if the time limit passes or the brokers refuse; the message has
+   * @throws KafkaRequestException if the time limit passes or the brokers refuse; the message has
    *     the reason
    */
   public Set<String> add() {
-    ReplicaAdmin replicas = admin.replicas();
     List<PartitionReplicas> moves = missing(partitions());
     if (moves.isEmpty()) {
       return Set.of();
@@ -54,7 +53,7 @@ public record AddedReplicas(
         .forEach(topic -> noted.remove(topic.name()));
     throttle.annotations().write(StateField.ADDED_REPLICAS, noted);
     throttle.place(
-        replicas,
+        admin,
         moves,
         tracker,
         left ->
@@ -64,8 +63,7 @@ public record AddedReplicas(
   }
 
   private List<PartitionReplicas> partitions() {
-    ReplicaAdmin replicas = admin.replicas();
-    return new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.assignments());
+    return new TemporaryReplicas(admin, throttle, tracker).asBefore(admin.assignments());
   }
 
   /** Returns the partitions that lack replicas on these brokers, with the additional ones. */
@@ -84,7 +82,7 @@ public record AddedReplicas(
   }
 
   private List<PartitionReplicas> missing(List<PartitionReplicas> present) {
-    Map<Integer, String> serving = admin.replicas().racks();
+    Map<Integer, String> serving = admin.racks();
     return missing(present, serving, false).stream()
         // A replica on a broker that is down would never get in sync.
         .filter(partition -> serving.keySet().containsAll(partition.brokers()))
@@ -131,7 +129,7 @@ public record AddedReplicas(
   public void addAndSetMinimum() {
     add();
     minimum(plan)
-        .filter(value -> admin.replicas().racks().size() >= plan.brokers().size())
+        .filter(value -> admin.racks().size() >= plan.brokers().size())
         .ifPresent(value ->
             new DynamicBrokerConfigs(plan, admin, tracker)
                 .update(Map.of(MINIMUM, value.toString())));

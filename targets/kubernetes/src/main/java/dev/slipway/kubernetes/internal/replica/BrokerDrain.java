@@ -1,12 +1,13 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.session.NameList;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,10 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
    * @param partitions all partitions, without temporary replicas
    * @throws ApplyException with the reason
    */
-  public void check(ReplicaAdmin replicas, List<PartitionReplicas> partitions) {
-    Map<Integer, String> serving = replicas.racks();
+  public void check(ClusterAdmin admin, List<PartitionReplicas> partitions) {
+    Map<Integer, String> serving = admin.racks();
     Set<Integer> down = down(serving);
-    check(serving, down.isEmpty() ? List.of() : replicas.inSyncOnlyOn(down), partitions);
+    check(serving, down.isEmpty() ? List.of() : admin.inSyncOnlyOn(down), partitions);
   }
 
   /**
@@ -175,14 +176,14 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
    * Returns the partitions that have to change, so that all replicas are on the remaining brokers.
    *
    * @param serving the racks of the brokers that serve, by id
-   * @throws IllegalStateException if a remaining broker doesn't serve
+   * @throws IncompleteOperationException if a remaining broker doesn't serve
    */
   public List<PartitionReplicas> moves(
       List<PartitionReplicas> partitions, Map<Integer, String> serving) {
     Map<Integer, String> stay = new TreeMap<>(serving);
     stay.keySet().removeAll(leaving);
     if (stay.size() < next.brokers().size()) {
-      throw new IllegalStateException(
+      throw new IncompleteOperationException(
           stay.size()
               + " of "
               + next.brokers().size()

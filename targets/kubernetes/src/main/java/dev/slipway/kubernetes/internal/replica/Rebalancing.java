@@ -1,16 +1,17 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -70,12 +71,11 @@ public final class Rebalancing {
 
   private void move() {
     try (ClusterAdmin admin = access.admin()) {
-      ReplicaAdmin replicas = admin.replicas();
       int planned = access.plan().brokers().size();
       // The metadata of the responding broker may not contain a broker yet that has just returned.
       Map<Integer, String> racks =
           Deadline.exact(REQUEST_TIMEOUT)
-              .poll(Duration.ofMillis(200), replicas::racks, seen -> seen.size() >= planned);
+              .poll(Duration.ofMillis(200), admin::racks, seen -> seen.size() >= planned);
       if (racks.size() < planned) {
         throw new NotReadyException(
             FailureCode.NODES_NOT_READY,
@@ -83,10 +83,10 @@ public final class Rebalancing {
                 .formatted(access.plan().name(), racks.size(), planned),
             List.of());
       }
-      new TemporaryReplicas(replicas, throttle, tracker).remove();
+      new TemporaryReplicas(admin, throttle, tracker).remove();
       // Each partition of the probe topics belongs to a certain broker.
       List<PartitionReplicas> ofUsers =
-          replicas.partitions().stream().filter(partition -> !partition.isOfProbes()).toList();
+          admin.partitions().stream().filter(partition -> !partition.isOfProbes()).toList();
       List<PartitionReplicas> moves = ReplicaSpread.even(ofUsers, racks);
       Transfer transfer = volumes.transfer(admin, ofUsers, moves);
       transfer.requireSpace(access.plan().name(), PURPOSE);
@@ -97,7 +97,7 @@ public final class Rebalancing {
             transfer.describe("reassigning " + Quantities.count(moves.size(), "partition")));
       }
       throttle.place(
-          replicas,
+          admin,
           moves,
           tracker,
           left ->
@@ -106,9 +106,9 @@ public final class Rebalancing {
       tracker.report(
           "rebalance",
           "the rebalance has reassigned " + Quantities.count(moves.size(), "partition"));
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          Failures.codeOfMove(e),
           "Cluster '"
               + access.plan().name()
               + "': partitions are not spread evenly yet: "

@@ -1,9 +1,10 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.NodePlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.problem.KafkaRequestException;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -16,9 +17,9 @@ final class PreferredLeaders {
 
   static void restoreAfter(Runnable restart, NodePlan broker, ClusterAdmin admin) {
     List<PartitionReplicas> led = new ArrayList<>();
-    attempt(broker, () -> led.addAll(admin.replicas().ledBy(broker.id())));
+    attempt(broker, () -> led.addAll(admin.ledBy(broker.id())));
     restart.run();
-    attempt(broker, () -> admin.replicas().lead(led));
+    attempt(broker, () -> admin.electPreferred(led));
   }
 
   /**
@@ -27,7 +28,7 @@ final class PreferredLeaders {
   private static void attempt(NodePlan broker, Runnable request) {
     try {
       request.run();
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       LOG.warn(
           "The preferred leader election for {} failed, so leaders stay unbalanced until Kafka rebalances them: {}",
           broker.name(),

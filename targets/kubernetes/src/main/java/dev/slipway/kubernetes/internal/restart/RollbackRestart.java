@@ -1,12 +1,13 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.label.InternalLabels;
@@ -124,7 +125,7 @@ public record RollbackRestart(
                 tracker.beginAnew();
               }
               return backlog.filter(left -> left.replicas() == 0).isPresent();
-            } catch (IllegalStateException e) {
+            } catch (KafkaRequestException e) {
               tracker.report("await", node.name() + ": " + e.getMessage());
               return false;
             }

@@ -1,10 +1,11 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -213,9 +214,9 @@ public final class RollingRestart {
       return Set.of();
     }
     try (ClusterAdmin admin = access.admin()) {
-      running.retainAll(admin.replicas().racks().keySet());
+      running.retainAll(admin.racks().keySet());
       return running;
-    } catch (IllegalStateException brokersUnavailable) {
+    } catch (KafkaRequestException brokersUnavailable) {
       // Without a response, each of them may be in use.
       return running;
     }
@@ -234,8 +235,8 @@ public final class RollingRestart {
     }
     try (ClusterAdmin admin = access.admin()) {
       return admin.whyNotRestart(node.id()).isEmpty()
-          && !RestartRules.hasOnlyReplica(node, admin.replicas().partitions());
-    } catch (IllegalStateException brokersUnavailable) {
+          && !RestartRules.hasOnlyReplica(node, admin.partitions());
+    } catch (KafkaRequestException brokersUnavailable) {
       return false;
     }
   }

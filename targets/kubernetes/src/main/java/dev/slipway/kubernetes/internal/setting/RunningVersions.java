@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class RunningVersions {
   private static Map<Integer, BrokerProtocol> protocols(ClusterAdmin admin) {
     Map<Integer, BrokerProtocol> protocols = new TreeMap<>();
     admin
-        .settings(Set.of(BrokerProtocol.SETTING), admin.replicas().racks().keySet())
+        .settings(Set.of(BrokerProtocol.SETTING), admin.racks().keySet())
         .forEach((id, settings) ->
             settings
                 .values()

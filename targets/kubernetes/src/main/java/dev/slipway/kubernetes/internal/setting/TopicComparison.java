@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
@@ -125,25 +125,11 @@ public record TopicComparison(
   /**
    * Carries out the deltas.
    *
-   * @throws IllegalStateException if Kafka refuses a change, or doesn't respond within the limit
+   * @throws KafkaRequestException if Kafka refuses a change, or doesn't respond within the limit
    */
   public void apply(ClusterAdmin admin, Duration limit) {
-    if (deltas.isEmpty()) {
-      return;
+    if (!deltas.isEmpty()) {
+      admin.changeTopics(requests(), limit);
     }
-    TopicRequests requests = requests();
-    if (admin instanceof ExtendedAdmin own) {
-      own.changeTopics(requests, limit);
-      return;
-    }
-    // The admin of another provider takes only whole plans.
-    if (!requests.settings().isEmpty()) {
-      admin.configureTopics(requests.settings());
-    }
-    Set<String> others = requests.moved();
-    others.addAll(requests.partitions().keySet());
-    requests.created().forEach(topic -> others.add(topic.name()));
-    admin.ensureTopics(
-        selection.topics().stream().filter(topic -> others.contains(topic.name())).toList(), limit);
   }
 }

@@ -1,15 +1,16 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
@@ -21,6 +22,7 @@ import dev.slipway.kubernetes.internal.replica.DrainMoves;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.replica.Transfer;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -124,16 +126,15 @@ final class BrokerDecommission {
   }
 
   private Transfer check(ClusterAdmin admin, BrokerVolumes volumes) {
-    ReplicaAdmin replicas = admin.replicas();
     BrokerDrain drain = drainOf(scaling.leaving());
-    List<PartitionReplicas> partitions = replicas.assignments();
+    List<PartitionReplicas> partitions = admin.assignments();
     List<PartitionReplicas> lasting =
-        new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions);
-    drain.check(replicas, lasting);
+        new TemporaryReplicas(admin, throttle, tracker).asBefore(partitions);
+    drain.check(admin, lasting);
     if (losesRecords) {
       drain.requireNoRecords(partitions);
     }
-    Transfer transfer = volumes.transfer(admin, lasting, drain.moves(lasting, replicas.racks()));
+    Transfer transfer = volumes.transfer(admin, lasting, drain.moves(lasting, admin.racks()));
     drain.requireSpace(transfer);
     return transfer;
   }
@@ -145,23 +146,22 @@ final class BrokerDecommission {
    */
   void drain() {
     sendRequests(admin -> {
-      ReplicaAdmin replicas = admin.replicas();
-      new TemporaryReplicas(replicas, throttle, tracker).remove();
+      new TemporaryReplicas(admin, throttle, tracker).remove();
       AddedReplicas.lowerMinimum(there, next, admin, tracker);
       List<Integer> leaving = scaling.leaving();
       dead.addAll(leaving);
-      dead.removeAll(replicas.racks().keySet());
+      dead.removeAll(admin.racks().keySet());
       throttle
           .annotations()
           .write(
               StateField.LEAVING,
               Stream.concat(gone().stream(), leaving.stream()).collect(Collectors.toSet()));
-      List<PartitionReplicas> moves = moves(replicas.assignments(), replicas.racks(), leaving);
+      List<PartitionReplicas> moves = moves(admin.assignments(), admin.racks(), leaving);
       DrainMoves recorded = new DrainMoves(throttle.annotations());
       do {
         recorded.add(moves);
         throttle.place(
-            replicas,
+            admin,
             moves,
             tracker,
             left ->
@@ -172,11 +172,11 @@ final class BrokerDecommission {
                         + ": "
                         + Quantities.count(left, "partition")
                         + " left"));
-        moves = moves(replicas.assignments(), replicas.racks(), leaving);
+        moves = moves(admin.assignments(), admin.racks(), leaving);
       } while (!moves.isEmpty());
       recorded.forget();
       List<Integer> serving = new ArrayList<>(leaving);
-      serving.retainAll(replicas.racks().keySet());
+      serving.retainAll(admin.racks().keySet());
       // These brokers have no records any more.
       target
           .admission()
@@ -191,7 +191,7 @@ final class BrokerDecommission {
   private List<PartitionReplicas> moves(
       List<PartitionReplicas> partitions, Map<Integer, String> serving, List<Integer> leaving) {
     if (tracker.left().isZero()) {
-      throw new IllegalStateException("not all partitions have moved in time");
+      throw new IncompleteOperationException("not all partitions have moved in time");
     }
     return drainOf(leaving).moves(partitions, serving);
   }
@@ -263,9 +263,8 @@ final class BrokerDecommission {
    */
   private void unregister(List<Integer> leaving, KubernetesAccess access) {
     try (ClusterAdmin admin = access.admin()) {
-      ReplicaAdmin replicas = admin.replicas();
       Map<Boolean, List<PartitionReplicas>> gone =
-          replicas.assignments().stream()
+          admin.assignments().stream()
               .collect(
                   Collectors.partitioningBy(partition -> leaving.containsAll(partition.brokers())));
       if (!gone.getOrDefault(true, List.of()).isEmpty()) {
@@ -277,18 +276,18 @@ final class BrokerDecommission {
                     .collect(Collectors.joining(", ")));
       }
       throttle.place(
-          replicas,
-          moves(gone.getOrDefault(false, List.of()), replicas.racks(), leaving),
+          admin,
+          moves(gone.getOrDefault(false, List.of()), admin.racks(), leaving),
           tracker,
           left -> {});
       tracker.whenBrokersRespond(
           "drain",
           () -> {
-            leaving.forEach(replicas::forget);
+            leaving.forEach(admin::unregister);
             return true;
           });
       throttle.annotations().write(StateField.LEAVING, Set.of());
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       tracker.report(
           "drain",
           "the next deployment will unregister the removed "
@@ -307,9 +306,9 @@ final class BrokerDecommission {
       try (KubernetesAccess access = new KubernetesAccess(target, there);
           ClusterAdmin admin = access.admin()) {
         work.accept(admin);
-      } catch (IllegalStateException | IllegalArgumentException e) {
+      } catch (KafkaRequestException | IllegalArgumentException e) {
         throw new NotReadyException(
-            FailureCode.TIMED_OUT,
+            Failures.codeOfMove(e),
             context()
                 + NameList.of("broker", scaling.leaving())
                 + " can't be removed yet: "

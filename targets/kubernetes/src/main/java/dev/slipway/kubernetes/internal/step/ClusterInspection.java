@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -237,17 +237,7 @@ public final class ClusterInspection implements AutoCloseable {
   <T> Optional<T> read(Kind part, Function<ClusterAdmin, T> reader) {
     return once(Connection.class, () -> new Connection(started().flatMap(this::connect)))
         .admin()
-        .flatMap(admin -> attempt(part, () -> inTurn(admin, reader)));
-  }
-
-  /** Lets one step at a time use the admin of another provider, which needn't be thread-safe. */
-  private static <T> T inTurn(ClusterAdmin admin, Function<ClusterAdmin, T> reader) {
-    if (admin instanceof ExtendedAdmin) {
-      return reader.apply(admin);
-    }
-    synchronized (admin) {
-      return reader.apply(admin);
-    }
+        .flatMap(admin -> attempt(part, () -> reader.apply(admin)));
   }
 
   private Optional<ClusterAdmin> connect(ClusterPlan running) {
@@ -278,7 +268,7 @@ public final class ClusterInspection implements AutoCloseable {
     AtomicReference<T> result = new AtomicReference<>();
     try {
       context.requests().run(() -> result.set(reader.get()));
-    } catch (IllegalStateException | MissingProviderException e) {
+    } catch (KafkaRequestException | MissingProviderException e) {
       skip(part, Obstacle.FAILED_REQUEST, String.valueOf(e.getMessage()));
     }
     return Optional.ofNullable(result.get());

@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.plan.LiveListeners;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
@@ -9,9 +11,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.AddressVerifier;
@@ -20,6 +20,7 @@ import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.restart.PreRestartHook;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
@@ -116,7 +117,7 @@ record PreRestartActions(
       requests.run(() -> {
         try (ClusterAdmin admin = access.admin()) {
           new DynamicListeners(access, admin, tracker).deleteDynamicConfig(node.id());
-        } catch (IllegalStateException e) {
+        } catch (KafkaRequestException e) {
           tracker.report(
               "restart",
               node.name()
@@ -160,7 +161,7 @@ record PreRestartActions(
           });
     }
     if (singleReplicas) {
-      new TemporaryReplicas(admin.replicas(), throttle, tracker).add(access.plan().brokerIds());
+      new TemporaryReplicas(admin, throttle, tracker).add(access.plan().brokerIds());
     }
   }
 
@@ -181,9 +182,9 @@ record PreRestartActions(
   private void withAdmin(Consumer<ClusterAdmin> work) {
     try (ClusterAdmin admin = access.admin()) {
       work.accept(admin);
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          Failures.codeOfMove(e),
           "Cluster '"
               + access.plan().name()
               + "': replicas and dynamic settings can't be prepared for the restart of a broker: "

@@ -1,9 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -146,12 +147,12 @@ final class RemoveObsoleteObjects implements DeploymentStep {
         try (ClusterAdmin admin = access.admin()) {
           // While a replica is being moved, the one from which it is copied may be the only
           // one.
-          admin.replicas().place(List.of(), Duration.ZERO, left -> {});
-          List<PartitionReplicas> partitions = admin.replicas().partitions();
+          admin.place(List.of(), Duration.ZERO, left -> {});
+          List<PartitionReplicas> partitions = admin.partitions();
           full.removeIf(claim ->
               UnusedVolumes.isEmpty(
                   claim, NodeLayout.of(access.plan().spec(), NodeRole.BROKER), partitions));
-        } catch (IllegalStateException brokersUnavailable) {
+        } catch (KafkaRequestException brokersUnavailable) {
           // All volumes are kept.
         }
       });

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
@@ -43,8 +43,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
           .read(
               NotCompared.Kind.INTERRUPTED_TOPICS,
               admin ->
-                  new TemporaryReplicas(
-                          admin.replicas(), cluster.throttle(), cluster.context().tracker())
+                  new TemporaryReplicas(admin, cluster.throttle(), cluster.context().tracker())
                       .single(cluster.running().orElseThrow().brokerIds()))
           .orElse(List.of())
           .stream()
@@ -86,8 +85,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
     if (!rollout.annotations().read(StateField.SECOND_COPIES).isEmpty()) {
       rollout.setTopics(Optional.empty());
       rollout.withAllBrokers(admin ->
-          new TemporaryReplicas(admin.replicas(), rollout.throttle(), rollout.context().tracker())
-              .remove());
+          new TemporaryReplicas(admin, rollout.throttle(), rollout.context().tracker()).remove());
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -242,9 +242,9 @@ public final class Rollout implements AutoCloseable {
       context
           .requests()
           .run(() -> context.tracker().whenBrokersRespond("await", () -> attempt(work)));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "Cluster '"
               + plan().name()
               + "': "

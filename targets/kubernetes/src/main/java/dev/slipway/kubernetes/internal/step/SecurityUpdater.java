@@ -1,5 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.IncompleteOperationException;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.layout.NodeLayout;
@@ -9,7 +12,6 @@ import dev.slipway.core.internal.security.CertificateReloader;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.internal.user.SharedPermissions;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.UserSpec;
@@ -17,10 +19,9 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -224,10 +225,7 @@ public final class SecurityUpdater {
   /** Sets the stored passwords of some users, and waits for no broker. */
   void setPasswords(Set<String> names, KubernetesAccess access) {
     try (ClusterAdmin admin = access.admin()) {
-      if (!(admin instanceof ExtendedAdmin own)) {
-        throw new IllegalStateException("the admin client isn't that of slipway-verify");
-      }
-      own.setPasswords(annotations.admission().restrict(beginChange(access)), names);
+      admin.setPasswords(annotations.admission().restrict(beginChange(access)), names);
     }
   }
 
@@ -318,7 +316,7 @@ public final class SecurityUpdater {
       admin.ensurePermissions(annotations.admission().restrict(beginChange(access)));
       tracker.report(
           "security", "the permissions are set, without waiting for the rest of the deployment");
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       tracker.report(
           "security",
           "the permissions can't be set yet, so a later step tries again: " + e.getMessage());
@@ -396,7 +394,7 @@ public final class SecurityUpdater {
                 () -> access.quorum(kraft.voters(), RESPONSE_TIMEOUT).whyNotWhole(),
                 Optional::isEmpty);
     if (incomplete.isPresent()) {
-      throw new IllegalStateException(incomplete.get());
+      throw new IncompleteOperationException(incomplete.get());
     }
     // The workload with the controllers is the first one.
     int regular =
@@ -415,9 +413,9 @@ public final class SecurityUpdater {
   private <T> T withBrokers(KubernetesAccess access, Function<ClusterAdmin, T> work) {
     try (ClusterAdmin admin = access.admin()) {
       return tracker.whenBrokersRespond("security", () -> work.apply(admin));
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          e.code(),
           "Cluster '"
               + plan.cluster().name()
               + "': "

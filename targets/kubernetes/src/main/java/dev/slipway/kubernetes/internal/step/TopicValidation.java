@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.TopicRefusal;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.TopicRefusal;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
@@ -44,7 +44,7 @@ public final class TopicValidation {
   /** Returns the refusals that would remain when all planned brokers run. */
   static List<TopicRefusal> refusals(TopicRequests requests, ClusterAdmin admin) {
     // With ZooKeeper, Kafka checks nothing else of a topic for which too few brokers run.
-    int running = admin.replicas().racks().size();
+    int running = admin.racks().size();
     List<TopicPlan> fitting =
         requests.created().stream()
             .map(topic ->

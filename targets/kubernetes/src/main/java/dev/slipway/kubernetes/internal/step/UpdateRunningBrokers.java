@@ -1,7 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.replica.DrainMoves;
@@ -48,9 +49,9 @@ final class UpdateRunningBrokers implements DeploymentStep {
       if (throttle.perSecond().isEmpty()
           && !new DrainMoves(throttle.annotations()).areRecorded()
           && admin.whyNotComplete(deployed.brokers().size()).isEmpty()) {
-        throttle.lift(admin.replicas());
+        throttle.lift(admin);
       }
-    } catch (IllegalStateException e) {
+    } catch (KafkaRequestException e) {
       context
           .tracker()
           .report(

@@ -4,16 +4,16 @@ import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.ClusterAdmin.TopicRefusal;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.ClusterAdmin.TopicRefusal;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
@@ -182,7 +182,7 @@ final class UpdateTopics implements DeploymentStep {
     if (moved.isEmpty()) {
       apply.run();
     } else {
-      rollout.throttle().keep(admin.replicas(), moved, apply);
+      rollout.throttle().keep(admin, moved, apply);
       tracker.beginAnew();
     }
     TopicSettings.forgetRemovedSettings(plan, notes);
@@ -219,8 +219,7 @@ final class UpdateTopics implements DeploymentStep {
 
   private static void reportLeaderless(ClusterAdmin admin, ProgressTracker tracker) {
     List<PartitionReplicas> partitions =
-        Deadline.exact(ELECTION)
-            .poll(Duration.ofMillis(500), admin.replicas()::leaderless, List::isEmpty);
+        Deadline.exact(ELECTION).poll(Duration.ofMillis(500), admin::leaderless, List::isEmpty);
     if (!partitions.isEmpty()) {
       tracker.warn(
           "partitions",

@@ -1,14 +1,13 @@
 package dev.slipway.kubernetes.internal.write;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.user.ScopedUsers;
-import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.state.UnappliedChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -118,12 +117,12 @@ public final class WriteAdmission implements KafkaAdmission {
 
   /** Returns an admin client whose changing requests are subject to this admission. */
   public ClusterAdmin admin(ClusterAdmin opened) {
-    return opened instanceof KafkaAdmission.Client client ? client.subjectTo(this) : opened;
+    return opened.subjectTo(this);
   }
 
   /** Returns such a client, which also waits for no response for longer than a limit. */
   public ClusterAdmin admin(ClusterAdmin opened, Timeout limit) {
-    return admin(opened instanceof ExtendedAdmin own ? own.limitedTo(limit) : opened);
+    return admin(opened.limitedTo(limit));
   }
 
   /** Runs the method of a plug-in that changes the configuration of its mesh, as one request. */

@@ -4,8 +4,8 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
@@ -24,7 +24,8 @@ class WaitingForBrokersTest {
   @Test
   void reportsLastFailureAtTimeout() {
     assertThatThrownBy(() ->
-            RegisteredBrokers.await("c", 3, new FailingClusterAdmin(9, REASON), shortTracker()))
+            RegisteredBrokers.await(
+                "c", 3, new FailingClusterAdmin(9, REASON).client(), shortTracker()))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContainingAll("Cluster 'c'", REASON);

@@ -1,12 +1,12 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.plan.UserPlan;
-import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;

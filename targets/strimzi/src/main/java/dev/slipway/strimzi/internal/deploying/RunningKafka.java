@@ -1,18 +1,18 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.ChangedDefaults;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
 import dev.slipway.kubernetes.internal.replica.BrokerDrain;
 import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
 import dev.slipway.kubernetes.internal.replica.Transfer;
+import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.strimzi.internal.reading.ResourceReader;
@@ -137,18 +138,18 @@ record RunningKafka(
   private void drain(StrimziAccess brokers, boolean moves) {
     try (ClusterAdmin admin = brokers.admin(target)) {
       BrokerDrain drain = new BrokerDrain(difference.plan(), difference.leavingBrokers(), Set.of());
-      List<PartitionReplicas> partitions = admin.replicas().assignments();
-      drain.check(admin.replicas(), partitions);
+      List<PartitionReplicas> partitions = admin.assignments();
+      drain.check(admin, partitions);
       Transfer transfer =
-          volumes().transfer(admin, partitions, drain.moves(partitions, admin.replicas().racks()));
+          volumes().transfer(admin, partitions, drain.moves(partitions, admin.racks()));
       drain.requireSpace(transfer);
       transfer.unchecked().ifPresent(text -> tracker.warn("drain", text));
       if (moves) {
-        drain(drain, admin.replicas());
+        drain(drain, admin);
       }
-    } catch (IllegalStateException | IllegalArgumentException e) {
+    } catch (KafkaRequestException | IllegalArgumentException e) {
       throw new NotReadyException(
-          FailureCode.TIMED_OUT,
+          Failures.codeOfMove(e),
           context()
               + "the brokers "
               + ShortList.of(difference.leavingBrokers(), 10)
@@ -168,8 +169,8 @@ record RunningKafka(
           difference.plan(),
           brokers -> {
             try (ClusterAdmin admin = brokers.admin(target)) {
-              removed.forEach(admin.replicas()::forget);
-            } catch (IllegalStateException | IllegalArgumentException e) {
+              removed.forEach(admin::unregister);
+            } catch (KafkaRequestException | IllegalArgumentException e) {
               tracker.report(
                   "drain",
                   "the removed brokers ("
@@ -247,20 +248,20 @@ record RunningKafka(
   /**
    * Moves all partitions away, also those of new topics. The operator removes only empty brokers.
    */
-  private void drain(BrokerDrain drain, ReplicaAdmin replicas) {
-    List<PartitionReplicas> moves = drain.moves(replicas.partitions(), replicas.racks());
+  private void drain(BrokerDrain drain, ClusterAdmin admin) {
+    List<PartitionReplicas> moves = drain.moves(admin.partitions(), admin.racks());
     String leaving =
         (drain.leaving().size() == 1 ? "broker " : "brokers ")
             + ShortList.of(List.copyOf(drain.leaving()), 10);
     while (!moves.isEmpty()) {
-      replicas.place(
+      admin.place(
           moves,
           tracker.limit(),
           left -> {
             tracker.beginAnew();
             tracker.report("drain", "moving partitions off " + leaving + "; remaining: " + left);
           });
-      moves = drain.moves(replicas.partitions(), replicas.racks());
+      moves = drain.moves(admin.partitions(), admin.racks());
     }
     tracker.report("drain", "all partitions are moved off " + leaving);
   }

@@ -1,12 +1,12 @@
 package dev.slipway.node.internal.admin;
 
+import dev.slipway.admin.internal.client.KafkaAdmin;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,8 +55,8 @@ public final class KeptCluster implements AutoCloseable {
    */
   public String[] listReplicas() {
     new PartitionAwaiter(client).partitions();
-    Set<String> withOwnMinimum = admin.replicas().withOwnMinimum();
-    return admin.replicas().partitions().stream()
+    Set<String> withOwnMinimum = admin.withOwnMinimum();
+    return admin.partitions().stream()
         .flatMap(partition ->
             Stream.of(
                 partition.topic(),
@@ -159,7 +159,7 @@ public final class KeptCluster implements AutoCloseable {
   }
 
   private List<Integer> brokersWithout(String name, String value) {
-    return admin.settings(List.of(name), admin.replicas().racks().keySet()).entrySet().stream()
+    return admin.settings(List.of(name), admin.racks().keySet()).entrySet().stream()
         .filter(broker ->
             broker.getValue().values().stream().noneMatch(setting -> setting.value().equals(value)))
         .map(Map.Entry::getKey)
