@@ -10,20 +10,18 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The jar with the classes of the package {@code agent}, and the options that load it. It is among
+ * The jar with the classes of {@code slipway-kubernetes-agent}, and the options that load it. It is among
  * the configuration files, so that the official image needs no change.
  */
 public final class NodeAgent {
@@ -64,50 +62,12 @@ public final class NodeAgent {
   static final String JSON_LAYOUT = PACKAGE + "JsonLogLayout";
   private static final String AGENT = PACKAGE + "CatchUpAgent";
 
-  /** The classes of the package. None may have a nested class. */
-  static final List<String> CLASSES =
+  /** The classes that validate tokens, which the settings of listeners name. */
+  static final List<String> TOKEN_HANDLERS =
       List.of(
-          "AdminReader",
-          "BrokerConnection",
-          "BrokerConnections",
-          "BrokerVolume",
-          "CatchUpAgent",
-          "ClusterView",
-          "EmptyLeader",
-          "EpochSearch",
-          "FetchedPartition",
-          "GuardDecision",
-          "JsonLogLayout",
-          "LocalLogs",
-          "LogPosition",
-          "OutdatedLeader",
-          "PartitionState",
-          "PeerAddresses",
-          "Peers",
-          "QuorumProbe",
-          "QuorumStateFile",
-          "RemotePeers",
-          "ReplicaLogClient",
-          "RequestWriter",
-          "ResponseReader",
-          "SegmentReader",
-          "ShutdownLimit",
-          "UnfinishedMetric",
-          "VolumeGuard",
-          "VolumeState",
-          "WaitingVoter");
-
-  /** The classes that validate tokens. */
-  static final List<String> TOKEN_CLASSES =
-      List.of(
-          "KeySource",
-          "ProviderKeys",
-          "StaleKeysMetric",
-          "TokenRules",
-          "ValidToken",
-          ProviderTokens.HANDLER,
-          ProviderTokens.QUALIFYING_HANDLER,
-          ProviderTokens.SERVICE_ACCOUNT_HANDLER);
+          ProviderTokens.PACKAGE + ProviderTokens.HANDLER,
+          ProviderTokens.PACKAGE + ProviderTokens.QUALIFYING_HANDLER,
+          ProviderTokens.PACKAGE + ProviderTokens.SERVICE_ACCOUNT_HANDLER);
 
   private static final String TOKEN_HANDLER =
       IssuerSettings.HANDLER
@@ -151,7 +111,7 @@ public final class NodeAgent {
                 && (workload.pod().jsonLogs()
                     || DataValidation.of(workload.cluster()).contains(workload.plan())));
     return isNeeded
-        ? Map.of(FILE, validatesTokens(workload) ? pack(TOKEN_CLASSES) : JAR)
+        ? Map.of(FILE, validatesTokens(workload) ? pack(TOKEN_HANDLERS) : JAR)
         : Map.of();
   }
 
@@ -186,7 +146,7 @@ public final class NodeAgent {
     }
   }
 
-  private static String pack(List<String> tokenClasses) {
+  private static String pack(List<String> handlers) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
       add(
@@ -194,21 +154,23 @@ public final class NodeAgent {
           "META-INF/MANIFEST.MF",
           ("Manifest-Version: 1.0\nPremain-Class: " + AGENT + "\n")
               .getBytes(StandardCharsets.UTF_8));
-      for (String name :
-          Stream.concat(
-                  CLASSES.stream().map(PACKAGE::concat),
-                  tokenClasses.stream().map(ProviderTokens.PACKAGE::concat))
-              .toList()) {
-        String path = name.replace('.', '/') + ".class";
-        try (InputStream file =
-            Objects.requireNonNull(NodeAgent.class.getResourceAsStream("/" + path), path)) {
-          add(jar, path, RelocatedClasses.restore(file.readAllBytes()));
-        }
+      for (String name : classes(handlers)) {
+        add(jar, AgentClasses.path(name), AgentClasses.read(name));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(FILE + ": Slipway can't build the jar of its Java agent", e);
     }
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  /** Returns the classes in a fixed order, since other bytes of the jar are a change of a cluster. */
+  static List<String> classes(List<String> handlers) throws IOException {
+    return Stream.of(
+            AgentClasses.neededBy(List.of(AGENT, JSON_LAYOUT)).stream(),
+            AgentClasses.neededBy(handlers).stream().filter(name -> !handlers.contains(name)),
+            handlers.stream())
+        .flatMap(names -> names)
+        .toList();
   }
 
   private static void add(ZipOutputStream jar, String path, byte[] content) throws IOException {

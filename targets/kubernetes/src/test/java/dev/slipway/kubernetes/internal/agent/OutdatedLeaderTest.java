@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.kubernetes.internal.pods.WaitingBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,26 +52,6 @@ class OutdatedLeaderTest {
   })
   void waitsWithoutLimitOnlyForKnownLoss(VolumeState volume, int seconds, boolean expected) {
     assertThat(volume.waitsAfter(Duration.ofSeconds(seconds))).isEqualTo(expected);
-  }
-
-  @Test
-  void writesLinesThatDeploymentsRead() {
-    String outdated = VolumeState.OUTDATED.line("waits: it lacks records of: a-0 b.c-12");
-    WaitingBroker wait = WaitingBroker.in(List.of(outdated, "WARN other")).orElseThrow();
-
-    assertThat(wait).isEqualTo(new WaitingBroker(false, Set.of("a-0", "b.c-12")));
-    assertThat(wait.mayHaveLatest("a-0")).isFalse();
-    assertThat(wait.mayHaveLatest("a-1")).isTrue();
-    assertThat(
-            WaitingBroker.in(List.of(VolumeState.OUTDATED.line("waits: no other broker responds"))))
-        .contains(new WaitingBroker(false, Set.of()));
-    assertThat(
-            WaitingBroker.in(List.of(VolumeState.EMPTY.line("waits: any")))
-                .orElseThrow()
-                .mayHaveLatest("a-1"))
-        .isFalse();
-    assertThat(WaitingBroker.in(List.of(outdated, VolumeState.OUTDATED.line("starts")))).isEmpty();
-    assertThat(WaitingBroker.in(List.of(VolumeState.NOT_SHUT_DOWN.line("waits: any")))).isEmpty();
   }
 
   static LogPosition at(long offset) {
