@@ -28,6 +28,7 @@
     <module>mesh-osm</module>
     <module>mesh-istio</module>
     <module>operations/monitoring</module>
+    <module>targets/kubernetes-agent</module>
     <module>targets/kubernetes</module>
     <module>targets/k3s</module>
     <module>targets/strimzi</module>

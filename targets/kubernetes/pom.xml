@@ -29,6 +29,10 @@
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-default-clients</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-kubernetes-agent</artifactId>
+    </dependency>
     <!-- Administers and verifies the brokers of a deployment. -->
     <dependency>
       <groupId>dev.slipway</groupId>
