@@ -145,17 +145,10 @@
       <artifactId>slipway-embedded</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only the agent in the JVMs of brokers uses these two. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.reload4j</groupId>
-      <artifactId>reload4j</artifactId>
-      <version>1.2.27</version>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -180,36 +173,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <excludes>
-                <exclude>**/internal/agent/*.java</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <!-- A JVM that can't load its agent doesn't start, and custom images may have Java 11. -->
-          <execution>
-            <id>compile-agent</id>
-            <!-- It comes first, since other classes use the agent's. -->
-            <phase>process-resources</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>11</release>
-              <proc>none</proc>
-              <includes>
-                <include>**/internal/agent/*.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -44,6 +44,7 @@ class AdviceTest {
           "operations/tls",
           "operations/verify",
           "targets/kubernetes",
+          "targets/kubernetes-agent",
           "targets/strimzi/src/main/java/dev/slipway/strimzi/internal/reading");
 
   private static final Pattern TOKEN =

@@ -27,6 +27,8 @@ record PublishedModule(String name, Path classes) {
         .map(folder ->
             new PublishedModule(folder.getFileName().toString(), folder.resolve("target/classes")))
         .filter(module -> published.contains(module.name))
+        // The agent has no API, and its classes need the libraries of a broker.
+        .filter(module -> !module.name.equals("kubernetes-agent"))
         .sorted((one, other) -> one.name.compareTo(other.name))
         .toList();
   }
@@ -40,8 +42,7 @@ record PublishedModule(String name, Path classes) {
         Stream<Path> files = Files.walk(classes.resolve("dev"))) {
       List<Class<?>> types = new ArrayList<>();
       for (Path file : files.filter(file -> file.toString().endsWith(".class")).toList()) {
-        // The classes of the agent need the libraries of a broker.
-        if (!file.endsWith("package-info.class") && !className(file).contains(".internal.agent.")) {
+        if (!file.endsWith("package-info.class")) {
           types.add(Class.forName(className(file), false, loader));
         }
       }
