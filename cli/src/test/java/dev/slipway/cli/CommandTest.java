@@ -181,7 +181,6 @@ class CommandTest {
         .filteredOn(method ->
             method.getReturnType() == KubernetesTarget.class
                 && !Modifier.isStatic(method.getModifiers())
-                && !method.isAnnotationPresent(Deprecated.class)
                 && !onlyInJava.contains(method.getName()))
         .hasSizeGreaterThan(8)
         .allSatisfy(method -> {
@@ -231,9 +230,9 @@ class CommandTest {
 
   @Test
   void neverReportsIncompleteComparisonAsNoChanges() {
-    Summary incomplete = new Summary(List.of(), 0, List.of(), "0a", List.of("topics"));
+    Summary incomplete = new Summary(List.of(), 0, List.of(), "0a", List.of("topics"), List.of());
 
-    assertThat(ExitCode.of(new Changes(List.of(), incomplete))).isEqualTo(ExitCode.RETRYABLE);
-    assertThat(ExitCode.of(new Changes(List.of()))).isEqualTo(ExitCode.SUCCESS);
+    assertThat(ExitCode.of(new Changes(List.of(), incomplete, List.of()))).isEqualTo(ExitCode.RETRYABLE);
+    assertThat(ExitCode.of(new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of()))).isEqualTo(ExitCode.SUCCESS);
   }
 }

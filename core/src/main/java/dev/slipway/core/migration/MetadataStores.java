@@ -44,11 +44,6 @@ public record MetadataStores(
     ClusterPlan plan, Access access, TimeLimit limit, boolean discardsDifferences) {
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
-  /** Creates an instance that discards nothing. */
-  public MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
-    this(plan, access, limit, false);
-  }
-
   /** Reads Kafka's znodes. */
   public ZooKeeperMetadata zookeeper() {
     return retry("ZooKeeper can't be read", reader()::readZooKeeper);

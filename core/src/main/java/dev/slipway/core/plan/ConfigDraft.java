@@ -54,11 +54,6 @@ public record ConfigDraft(String name, List<PlannedSetting> settings, List<Await
       services = List.copyOf(services);
     }
 
-    /** Creates a setting in the first line of the file. */
-    public Awaited(String key, String soFar, List<String> services) {
-      this(key, soFar, services, 0);
-    }
-
     /** Returns the setting and the Services whose ports it needs. */
     @Override
     public String toString() {

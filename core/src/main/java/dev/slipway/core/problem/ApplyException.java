@@ -10,20 +10,10 @@ public final class ApplyException extends ProvisioningException {
   private final FailureCode code;
 
   /**
-   * Creates an exception for one or several objects.
+   * Creates an exception with the kind of failure.
    *
    * @param message the rejected request and a suggested fix
    */
-  public ApplyException(String message) {
-    this(FailureCode.API_SERVER_ERROR, message);
-  }
-
-  /** Creates an exception for one or several objects, with a cause. */
-  public ApplyException(String message, Throwable cause) {
-    this(FailureCode.API_SERVER_ERROR, message, cause);
-  }
-
-  /** Creates an exception with the kind of failure. */
   public ApplyException(FailureCode code, String message) {
     super(message);
     this.code = code;

@@ -24,11 +24,6 @@ public final class NotReadyException extends ProvisioningException {
    *     60 s}
    * @param failures the known facts about each affected node
    */
-  public NotReadyException(String what, List<NodeFailure> failures) {
-    this(failures.isEmpty() ? FailureCode.TIMED_OUT : FailureCode.NODES_NOT_READY, what, failures);
-  }
-
-  /** Creates an exception with the kind of failure. */
   public NotReadyException(FailureCode code, String what, List<NodeFailure> failures) {
     super(what + ShortList.lines("\n  - ", failures, MAX_NAMED));
     this.failures = List.copyOf(failures);
@@ -39,12 +34,6 @@ public final class NotReadyException extends ProvisioningException {
   public NotReadyException(
       FailureCode code, String what, List<NodeFailure> failures, Throwable cause) {
     this(code, what, failures);
-    initCause(cause);
-  }
-
-  /** Creates an exception for a cluster, with a cause. */
-  public NotReadyException(String what, List<NodeFailure> failures, Throwable cause) {
-    this(what, failures);
     initCause(cause);
   }
 

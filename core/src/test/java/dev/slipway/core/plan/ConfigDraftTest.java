@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ConfigDraftTest {
   private static final Awaited PENDING_ADDRESS =
-      new Awaited("advertised.listeners", "OUT://node:<port>", List.of("out-0"));
+      new Awaited("advertised.listeners", "OUT://node:<port>", List.of("out-0"), 0);
 
   private static PlannedSetting setting(String key, String value) {
     return new PlannedSetting(key, value, Origin.USER, "");

@@ -87,9 +87,6 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   /** The time that a reused cluster waits for the next run if no other is set. */
   public static final Duration DEFAULT_IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-  /** An alias of {@link #DEFAULT_IDLE_TIMEOUT}. */
-  public static final Duration REUSE_PATIENCE = DEFAULT_IDLE_TIMEOUT;
-
   private static final DataSize MIN_DIRECT_MEMORY = DataSize.mebibytes(1);
 
   private final EmbeddedOptions options;

@@ -176,18 +176,6 @@ public final class KubernetesTarget
   }
 
   /**
-   * Keeps a replaced exposure open.
-   *
-   * @deprecated use {@link #keepOldListenersFor(Duration)}
-   */
-  @CheckReturnValue
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public KubernetesTarget keepOldFor(Duration time) {
-    return keepOldListenersFor(time);
-  }
-
-  /**
    * Deletes the volumes of removed brokers, including those that earlier deployments removed, once
    * Kafka has no replicas on them. If unspecified, the volumes stay, and a new broker with the same
    * id starts with the old data. Needs {@code delete} of {@code persistentvolumeclaims}.
@@ -271,18 +259,6 @@ public final class KubernetesTarget
   @CheckReturnValue
   public KubernetesTarget throttleReplication(DataSize perSecond) {
     return new KubernetesTarget(options.with(options.transition().moving(perSecond)));
-  }
-
-  /**
-   * Sets a replication throttle.
-   *
-   * @deprecated use {@link #throttleReplication(DataSize)}
-   */
-  @CheckReturnValue
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public KubernetesTarget moveAtMost(DataSize perSecond) {
-    return throttleReplication(perSecond);
   }
 
   /**
@@ -834,30 +810,6 @@ public final class KubernetesTarget
             .zookeeper(zookeeper -> zookeeper.servers(3))
             .kafka(kafka -> kafka.brokers(3))
             .build());
-  }
-
-  /**
-   * Checks exposures.
-   *
-   * @deprecated use {@link #checkExposures(ClusterSpec)}
-   */
-  @CheckReturnValue
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public WaysIn waysIn(ClusterSpec spec) {
-    return checkExposures(spec);
-  }
-
-  /**
-   * Checks exposures.
-   *
-   * @deprecated use {@link #checkExposures()}
-   */
-  @CheckReturnValue
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public WaysIn waysIn() {
-    return checkExposures();
   }
 
   /**

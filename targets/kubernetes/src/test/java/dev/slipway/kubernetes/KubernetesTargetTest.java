@@ -36,17 +36,16 @@ class KubernetesTargetTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void forwardsDeprecatedOptions() {
+  void differsByOptionsOfTransition() {
     try (KubernetesClient client = client()) {
       KubernetesTarget target = KubernetesTarget.of(client);
       Duration time = Duration.ofMinutes(1);
       DataSize rate = new DataSize(1_024);
 
-      assertThat(target.keepOldFor(time))
+      assertThat(target.keepOldListenersFor(time))
           .isEqualTo(target.keepOldListenersFor(time))
           .isNotEqualTo(target);
-      assertThat(target.moveAtMost(rate))
+      assertThat(target.throttleReplication(rate))
           .isEqualTo(target.throttleReplication(rate))
           .isNotEqualTo(target);
     }

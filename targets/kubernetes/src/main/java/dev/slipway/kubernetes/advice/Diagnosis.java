@@ -27,17 +27,6 @@ public record Diagnosis(String cluster, List<NodeFailure> nodes, List<Loss> loss
   }
 
   /**
-   * Checks whether the cluster is healthy.
-   *
-   * @deprecated use {@link #isHealthy()}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public boolean nothing() {
-    return isHealthy();
-  }
-
-  /**
    * Returns all problems, first the losses, since they are often the reason why nodes don't serve.
    */
   @Override

@@ -17,16 +17,6 @@ import java.util.stream.Stream;
  */
 @JsonIgnoreProperties(value = "empty", allowGetters = true)
 public record Changes(List<Step> steps, Summary summary, List<Problem> warnings) {
-  /** Creates changes without a summary. */
-  public Changes(List<Step> steps) {
-    this(steps, Summary.NONE);
-  }
-
-  /** Creates changes without warnings. */
-  public Changes(List<Step> steps, Summary summary) {
-    this(steps, summary, List.of());
-  }
-
   /** Copies the lists. */
   public Changes {
     steps = List.copyOf(steps);
@@ -41,17 +31,6 @@ public record Changes(List<Step> steps, Summary summary, List<Problem> warnings)
   /** Checks whether there are no steps. Parts in {@link Summary#notCompared()} may still differ. */
   public boolean isEmpty() {
     return steps.isEmpty();
-  }
-
-  /**
-   * Checks whether there is nothing to change.
-   *
-   * @deprecated use {@link #isEmpty()}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public boolean none() {
-    return isEmpty();
   }
 
   /**

@@ -24,11 +24,6 @@ public record Progress(
     String namespace,
     @JdkValue Optional<Step.Kind> step,
     Severity severity) {
-  /** Creates an event without a cluster and a step. */
-  public Progress(String phase, String message, Duration elapsed) {
-    this(phase, message, elapsed, "", "", Optional.empty(), Severity.INFO);
-  }
-
   /**
    * Returns a line such as {@code 0:54 orders: restarting broker 2 of 3}. The namespace precedes
    * the cluster's name if they differ.

@@ -39,23 +39,6 @@ public record Summary(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Risk> unrequestedRisks,
     boolean approved) {
 
-  static final Summary NONE = new Summary(List.of(), 0, List.of(), "");
-
-  /** Creates the summary of a change for which everything was compared. */
-  public Summary(List<String> specification, int restarts, List<Risk> risks, String approval) {
-    this(specification, restarts, risks, approval, List.of());
-  }
-
-  /** Creates a summary without values. */
-  public Summary(
-      List<String> specification,
-      int restarts,
-      List<Risk> risks,
-      String approval,
-      List<String> notCompared) {
-    this(specification, restarts, risks, approval, notCompared, List.of());
-  }
-
   /** Creates the summary of a change that meets no manual changes. */
   public Summary(
       List<String> specification,

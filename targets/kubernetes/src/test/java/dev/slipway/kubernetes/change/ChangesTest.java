@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
+  private static final Summary NO_SUMMARY = new Summary(List.of(), 0, List.of(), "", List.of(), List.of());
+
   private static final Change PATCH =
       new Change(Action.PATCH, "StatefulSet a/b", "its manifest has changed");
   private static final Change RESTART =
@@ -25,7 +27,7 @@ class ChangesTest {
             List.of(
                 new Step(Kind.CROSS, "istio", List.of()),
                 new Step(Kind.WORKLOADS, "", List.of(PATCH)),
-                new Step(Kind.RESTART, "brokers, the controller last", List.of(RESTART))));
+                new Step(Kind.RESTART, "brokers, the controller last", List.of(RESTART))), NO_SUMMARY, List.of());
 
     assertThat(changes.explain())
         .isEqualTo(
@@ -43,7 +45,7 @@ class ChangesTest {
 
   @Test
   void reportsNothingToChange() {
-    Changes none = new Changes(List.of());
+    Changes none = new Changes(List.of(), NO_SUMMARY, List.of());
 
     assertThat(none.isEmpty()).isTrue();
     assertThat(none).hasToString("nothing to change");
@@ -54,7 +56,7 @@ class ChangesTest {
     Problem warning =
         new Problem(ProblemCode.SERVERS_EVEN, Severity.WARNING, "servers", "2", "<odd>", "use 3");
 
-    Changes changes = new Changes(List.of(), Summary.NONE, List.of(warning));
+    Changes changes = new Changes(List.of(), NO_SUMMARY, List.of(warning));
 
     assertThat(changes.isEmpty()).isTrue();
     assertThat(changes).hasToString("nothing to change\n\nWarnings\n  " + warning);
@@ -71,7 +73,7 @@ class ChangesTest {
                     Kind.OPERATOR,
                     "",
                     List.of(
-                        PATCH, new Change(Action.REFUSE, "Service a/b", "its port is taken")))));
+                        PATCH, new Change(Action.REFUSE, "Service a/b", "its port is taken")))), NO_SUMMARY, List.of());
 
     assertThat(changes.toString())
         .startsWith("A deployment would be refused\n  ! Service a/b: its port is taken\n")
@@ -93,7 +95,7 @@ class ChangesTest {
                 List.of("labels.mode ambient → none"),
                 1,
                 List.of(new Risk(Risk.Kind.DELETES_DATA, "a: b")),
-                ""));
+                "", List.of(), List.of()), List.of());
 
     assertThat(changes)
         .hasToString(

@@ -88,7 +88,6 @@ class ArchitectureTest {
         Map.entry(CallRules.ONE_CLASS_TAKES_THE_LEASE, ".leases()"),
         Map.entry(CallRules.ONLY_A_CALL_GRANTS_WRITES, "WriteAdmission.under("),
         Map.entry(CallRules.GATE_IS_IMMUTABLE, "MutableGate"),
-        Map.entry(Rules.FAILURES_STATE_THEIR_CODE, "ApplyException.<init>("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "Thread.sleep("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "System.nanoTime("),
         Map.entry(Rules.FIXED_DELAYS_ARE_LISTED, "PollsByItself"),

@@ -202,7 +202,6 @@ final class Rules {
                 ONE_LAYER_OPENS_ADMIN_CLIENTS,
                 ONE_LAYER_WAITS_FOR_KAFKA,
                 TOPICS_HAVE_ONE_READER_AND_WRITER,
-                FAILURES_STATE_THEIR_CODE,
                 ONLY_DEADLINE_WAITS,
                 FIXED_DELAYS_ARE_LISTED,
                 CALLERS_ARE_NOT_INSPECTED,
@@ -555,20 +554,6 @@ final class Rules {
     return target.getOwner().getName().matches(ADMIN + ".Admin(Client)?")
         && target.getName().matches(names);
   }
-
-  static final ArchRule FAILURES_STATE_THEIR_CODE =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage(BASE + "core.problem")
-          .should()
-          .callConstructorWhere(
-              describe(
-                  "creates a failure without a code",
-                  (JavaConstructorCall call) ->
-                      call.getTarget()
-                          .getFullName()
-                          .matches(".*\\.(NotReady|Apply)Exception\\.<init>\\(java.lang.String.*")))
-          .because("callers decide by the code, and a default is often wrong");
 
   static final ArchRule ONLY_DEADLINE_WAITS =
       noClasses()

@@ -145,7 +145,6 @@ class DurationsTest {
             "FourLetterWord.status",
             // Use TimeLimit and the limits of verify, like the embedded target.
             "KubernetesDeployment.verify",
-            "KubernetesTarget.keepOldFor",
             "KubernetesTarget.keepOldListenersFor",
             "KubernetesTarget.readyWithin",
             // These take an elapsed time, not a limit.

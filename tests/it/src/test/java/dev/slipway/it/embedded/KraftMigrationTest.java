@@ -210,7 +210,7 @@ class KraftMigrationTest {
           };
 
       assertThatThrownBy(
-              new MetadataStores(kafka.plan(), access, TimeLimit.in(Duration.ofSeconds(1)))
+              new MetadataStores(kafka.plan(), access, TimeLimit.in(Duration.ofSeconds(1)), false)
                   ::awaitPhase)
           .isInstanceOf(NotReadyException.class)
           .satisfies(hasCode(FailureCode.MIGRATION_INCOMPLETE))

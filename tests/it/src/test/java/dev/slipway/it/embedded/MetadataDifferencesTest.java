@@ -129,7 +129,7 @@ class MetadataDifferencesTest {
           new MetadataStores(
               kafka.plan(),
               access(kafka, new Endpoint("127.0.0.1", silent.getLocalPort())),
-              TimeLimit.in(Duration.ZERO));
+              TimeLimit.in(Duration.ZERO), false);
       assertThatThrownBy(unreachable::copyToZooKeeper)
           .hasMessageContainingAll(" does not respond: ", "discardMetadataDifferences()");
 
@@ -231,7 +231,7 @@ class MetadataDifferencesTest {
   }
 
   private static MetadataStores stores(EmbeddedDeployment kafka, Duration limit) {
-    return new MetadataStores(kafka.plan(), access(kafka, null), TimeLimit.in(limit));
+    return new MetadataStores(kafka.plan(), access(kafka, null), TimeLimit.in(limit), false);
   }
 
   private static Access access(EmbeddedDeployment kafka, @Nullable Endpoint controller) {

@@ -74,7 +74,7 @@ class ResultsJsonTest {
             .replace('\'', '"');
 
     assertThat(new ObjectMapper().readValue(json, Summary.class))
-        .isEqualTo(new Summary(List.of(), 1, List.of(), "a"));
+        .isEqualTo(new Summary(List.of(), 1, List.of(), "a", List.of(), List.of()));
   }
 
   /** Returns a value with one element in each collection, and with all optional parts or none. */

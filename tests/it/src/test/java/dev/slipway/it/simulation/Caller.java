@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -175,7 +176,7 @@ final class Caller {
         topics,
         () -> {
           through.deleteTopics(Layout.CLUSTER, simulation.namespace, topics);
-          return new Changes(List.of());
+          return new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
         });
   }
 

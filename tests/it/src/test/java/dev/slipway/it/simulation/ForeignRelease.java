@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.kubernetes.change.Summary;
 import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.core.model.ClusterSpec;
@@ -134,7 +135,7 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
         && new StateReader(TargetContext.of(options))
             .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .isPresent()) {
-      return new Changes(List.of());
+      return new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
     }
     return begun
         .map(state -> Takeover.of(options, state))

@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.kubernetes.change.Summary;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
@@ -132,7 +133,7 @@ enum Pair {
                 caller ->
                     attach(caller, simulation)
                         .map(KubernetesDeployment::deletion)
-                        .orElseGet(() -> new Changes(List.of())),
+                        .orElseGet(() -> new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of())),
                 caller -> attach(caller, simulation).ifPresent(KubernetesDeployment::delete)))
         : Optional.empty();
   }

@@ -85,7 +85,7 @@ class ChangeSetTest {
   void keepsDetailsInRecordsThatUserCombines() {
     Changes original = changes.toChanges();
 
-    assertThat(new Changes(new ArrayList<>(original.steps()), original.summary()))
+    assertThat(new Changes(new ArrayList<>(original.steps()), original.summary(), List.of()))
         .hasToString(original.toString());
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.kubernetes.change.Summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.Delta;
@@ -146,7 +147,7 @@ class FullListsTest {
         new Changes(
             List.of(
                 new Step(
-                    Step.Kind.SECURITY, "", each(name -> new Change(Action.PATCH, name, "why"))))));
+                    Step.Kind.SECURITY, "", each(name -> new Change(Action.PATCH, name, "why")))), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of()));
   }
 
   @Test
