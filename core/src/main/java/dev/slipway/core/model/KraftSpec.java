@@ -11,16 +11,6 @@ import org.immutables.value.Value;
  * The specification of dedicated KRaft controllers, which store the metadata and aren't brokers.
  * They run the version and the image of the brokers.
  *
- * <p>Programs can notice some differences from ZooKeeper. {@code Admin.describeCluster()} returns
- * any broker as the controller; {@code describeMetadataQuorum()} returns the leader. The listeners
- * and addresses of a running broker can't be changed. If two brokers advertise one address, both
- * start, and clients reach the wrong broker; the probe {@code who answers} of {@code verify()} then
- * fails.
- *
- * <p>On Kubernetes, a node gives up an attempt to connect to another node after 2 to 4 seconds, so
- * that brokers find a restarted controller before it fences them. If TLS handshakes take longer, as
- * under a low CPU limit, set {@code socket.connection.setup.timeout.ms}.
- *
  * @see <a href="https://kafka.apache.org/39/documentation.html#kraft">Kafka: KRaft</a>
  */
 @Value.Immutable
@@ -39,15 +29,6 @@ public abstract non-sealed class KraftSpec extends NodeSpec implements MetadataQ
 
   /**
    * The number of controllers. It should be odd, since a quorum is more than half of them.
-   *
-   * <p>In a running cluster, new controllers copy the metadata and join the quorum one at a time.
-   * Removed controllers leave the quorum before they stop. If {@code verify()} reports a controller
-   * that hasn't joined, deploy again: either a deployment was interrupted, or the controller has
-   * lost its data.
-   *
-   * <p>Before Kafka 4.2, brokers must restart to learn of added controllers. At its start, a broker
-   * reads the list of controllers, which has at most seven entries. So the restart doesn't help
-   * while an eighth or later controller leads.
    */
   public abstract int controllers();
 

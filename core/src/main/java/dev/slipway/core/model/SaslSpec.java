@@ -43,16 +43,6 @@ public abstract class SaslSpec {
    * The passwords of the clients of an embedded cluster, by user. They are valid with all {@link
    * #mechanisms()}, and exclude a Secret and its users. If unspecified, none.
    *
-   * <p>Clients of a user log in with PLAIN if it is enabled, and otherwise with the first
-   * mechanism. {@code clientSettings()}, injected clients without a user and {@code verify()} log
-   * in as the alphabetically first user with all permissions. With KRaft, SCRAM needs Kafka 3.5 or
-   * later.
-   *
-   * <p>Each user may do everything, unless {@code authorizer.class.name} is set. With an
-   * authorizer, add {@code User:ANONYMOUS} to {@code super.users}, since the nodes connect without
-   * a login. Add one of your users too. Otherwise, {@code bootstrapServers()} and {@code
-   * clientSettings()} lead to the brokers' internal listener, which has no SASL.
-   *
    * <p>The passwords are in plain text in the cluster's folder and in the JSON of the
    * specification. Other targets refuse them.
    */

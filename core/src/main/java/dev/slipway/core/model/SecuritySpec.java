@@ -121,15 +121,6 @@ public abstract class SecuritySpec {
    * The URL at which the issuer of ServiceAccount tokens publishes its keys, which is its {@code
    * jwks_uri}. Brokers then read new keys by themselves. An embedded cluster uses only a URL of
    * {@code localhost}. If unspecified, brokers have a copy of the keys from the last deployment.
-   *
-   * <p>Brokers read a new key within an hour, or seconds after they first refuse a token that is
-   * signed with it. They must reach the URL at each start, and their JDK must trust its
-   * certificate. With a copy of the keys, {@code verify()} fails after the issuer has got a new
-   * key.
-   *
-   * <p>To find the URL of a public issuer, read {@code issuer} in the output of {@code kubectl get
-   * --raw /.well-known/openid-configuration}. The document at the same path of that issuer has the
-   * {@code jwks_uri}.
    */
   @Format(TextFormat.URL) public abstract Optional<String> signingKeys();
 
@@ -138,13 +129,6 @@ public abstract class SecuritySpec {
    * #MIGRATION_STAGES}. A deployment sets it in the stored specification, so that the next one can
    * continue after an interruption. It is ignored in a specification that you deploy. If
    * unspecified, 0: the cluster is completely secured.
-   *
-   * <p>In stage 1, nodes open temporary TLS listeners, and all ACLs are written; anonymous clients
-   * may still do everything. In stage 2, nodes connect to the temporary listeners. In stage 3, the
-   * regular listeners use TLS, and the ACLs apply to all clients. In stage 4, nodes connect to the
-   * regular listeners. A fifth rolling restart closes the temporary listeners.
-   *
-   * <p>The temporary listeners have the ports 9088 and 9089.
    */
   @Value.Default
   public int migrationStage() {

@@ -129,26 +129,9 @@ public final class BitnamiRelease {
   }
 
   /**
-   * Reads the objects of the release and the running Kafka, and changes nothing. During a takeover,
-   * it returns the description from before.
-   *
-   * <p>A HorizontalPodAutoscaler is an obstacle, and so is a VerticalPodAutoscaler whose mode isn't
-   * {@code Off}. Disable the autoscaler, for example with {@code
-   * broker.autoscaling.hpa.enabled=false}, or delete it if it isn't the chart's. For a
-   * HorizontalPodAutoscaler, also set {@code broker.replicaCount} to the current number of pods. If
-   * the account may not list autoscalers, the description has a note, and you must look for
-   * autoscalers yourself.
-   *
-   * <p>A release with another cluster id than the running Kafka is an obstacle if Kafka is older
-   * than 3.6, its data folder isn't {@code /bitnami/kafka/data}, or a controller lags. A further
-   * listener is an obstacle if its name is {@code CLIENT} or {@code INTERNAL}, or has a hyphen.
-   *
-   * <p>If the release has both combined nodes and separate brokers, the fix keeps the brokers of
-   * the larger StatefulSet. If both StatefulSets have as many pods, it keeps the combined nodes,
-   * unless only the separate brokers have NodePorts or load balancers.
-   *
-   * <p>Helm ignores the value of a subchart without the subchart's name or alias as a prefix. The
-   * fixes name the prefix if Helm has a record of the release.
+   * Reads the objects of the release and the running Kafka, and changes nothing. The description
+   * has the specification, and each obstacle with its fix. During a takeover, it returns the
+   * description from before.
    *
    * @throws ApplyException if there is no such release
    */
@@ -200,18 +183,8 @@ public final class BitnamiRelease {
    * Adopts the objects of the release, replaces its pods, and waits until the cluster serves. Kafka
    * keeps its protocol and features until {@link #finish()}.
    *
-   * <p>No partition loses a replica, and a node that doesn't find its data doesn't start. Slipway
-   * adds a topic for its probes. The JMX exporter, the log4j configuration, the claims for text
-   * logs, extra {@code emptyDir} volumes, and JVM options from a ConfigMap or Secret are left out.
-   *
-   * <p>In Slipway, dedicated controllers inherit the brokers' settings. If the release sets a
-   * setting only on the brokers, and the setting affects controllers, the specification keeps
-   * Kafka's default on the controllers. A setting without a default, such as {@code super.users},
-   * is inherited, and {@link #inspect()} lists it.
-   *
-   * <p>The chart can generate a new cluster id in its Secret, for example when Argo CD synchronizes
-   * it. Slipway keeps the id on the volumes, and {@link #inspect()} lists the difference. After a
-   * rollback, restore that id in the release before a pod gets an empty volume.
+   * <p>No partition loses a replica, and a node that doesn't find its data doesn't start. {@link
+   * #inspect()} lists what is left out.
    *
    * @param spec the {@linkplain #inspect() described specification}. Its name, versions, images,
    *     resources, placement, options of pods, settings and topics may differ.

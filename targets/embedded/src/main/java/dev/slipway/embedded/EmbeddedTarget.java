@@ -56,32 +56,9 @@ import org.jspecify.annotations.Nullable;
  * Processes and temporary files are removed when a deployment is closed, when this JVM ends, and
  * when it is killed. The exception is the warm server of {@link #reused()}.
  *
- * <p>Cost: the server jars, about 48 MB, are unpacked once per machine into the user's cache
- * folder. A process of the lowest priority then creates a class-data archive of 70 MB beside them,
- * once. It may run for some seconds after the JVM that started it has ended. All nodes can be
- * reached from this machine only. Specifications that configure images, memory and processors,
- * placement, volumes, namespaces, identities or meshes are refused, unless these features are
- * {@linkplain #ignoring ignored}.
- *
- * <p>After a crash of the machine, the next start deletes the temporary files.
- *
- * <p>On Windows, child JVMs adapt four classes of Kafka when they load them, and the jars stay
- * unchanged. Topic deletion, retention, compaction and reassignment then work as on Linux. The
- * setting {@code slipway.windows-adaptation=false} turns this off. A broker then stops when it
- * deletes a topic, such as the topic of a JUnit test. These differences remain:
- *
- * <ul>
- *   <li>Nodes can't be paused, and KRaft needs Kafka 3.6 or later.
- *   <li>A topic's name is part of the names of its folders. So two topics must differ in more than
- *       case, also on macOS. A name that begins with a device and a dot, such as {@code aux.events}
- *       or {@code con.orders}, can stop the broker.
- *   <li>Folders can have only letters of the system's code page, in which a JVM reads its
- *       arguments.
- *   <li>Each partition takes 20 MiB on each of its brokers, since Windows allocates index files in
- *       full. For many partitions, lower {@code log.index.size.max.bytes}.
- *   <li>While a JVM can host further clusters, its file {@code <process>-host.log} has only the
- *       path of its log.
- * </ul>
+ * <p>All nodes can be reached from this machine only. Options for Kubernetes, such as images,
+ * volumes or meshes, are refused, unless they are {@linkplain #ignoring ignored}. {@code
+ * docs/embedded.md} describes the files, the memory and the limits on Windows.
  */
 public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   /** The time that a reused cluster waits for the next run if no other is set. */
@@ -130,10 +107,6 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * can then select. If unspecified, there are those of the server artifacts on the class path, and
    * those in the folder of the setting {@code slipway.servers}. ZooKeeper always comes from the
    * server artifact.
-   *
-   * <p>Slipway refuses a version that isn't available, and reports a setting that the version lacks
-   * ({@code PLAN-101}). A secured KRaft cluster needs Kafka 3.5 or later. Settings that were added
-   * after Kafka 4.3 count as unknown.
    *
    * @param folder a distribution, a folder with {@code kafka_2.13} and its dependencies, or a
    *     folder of several of these. It is read at each deployment, which refuses one without
@@ -279,12 +252,6 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * settings or a newer Kafka. Controllers instead of ZooKeeper migrate the data to KRaft. Another
    * cluster, and a second deployment at the same time, are refused. If unspecified, the cluster has
    * a temporary folder, which is deleted when the deployment is closed.
-   *
-   * <p>The nodes are shut down cleanly. A newer Kafka enables its features as in a new cluster. A
-   * migration starts the whole cluster once to check the metadata, and once for each phase. Its
-   * rollback needs no phase {@code BROKER_ROLLBACK}; if the stores differed, it keeps the data of
-   * the controllers in a folder {@code controllers-before-rollback-…}. Kafka splits {@code
-   * log.dirs} at commas, so that setting is relative if the path has one.
    */
   @CheckReturnValue
   public EmbeddedTarget dataIn(Path folder) {
@@ -296,11 +263,6 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * {@code slipway/servers} in {@code XDG_CACHE_HOME} or in {@code ~/.cache}. If that can't be
    * written to, or the user has no home folder, it is the user's own folder in the machine's
    * temporary folder.
-   *
-   * <p>Each start compares the checksums of the jars, and replaces damaged ones. Native compression
-   * libraries are unpacked here if the temporary folder is mounted {@code noexec}. If this folder
-   * is too, the cluster is refused, since its brokers couldn't handle snappy and zstd. If the path
-   * contains the separator of class paths, there is no class-data archive.
    */
   @CheckReturnValue
   public EmbeddedTarget cacheIn(Path folder) {
@@ -322,24 +284,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * Limits the memory outside the heap that each child JVM may use for the buffers of its brokers
    * ({@code -XX:MaxDirectMemorySize}). The JVM takes it only as records need it. If unspecified,
    * the limit lets every thread of the hosted brokers process the largest request that the settings
-   * allow ({@code message.max.bytes}, {@code replica.fetch.max.bytes}, {@code
-   * socket.request.max.bytes}, the numbers of threads and brokers). From JDK 24 on, the buffers for
-   * sockets and files don't count against this limit.
-   *
-   * <p>The heap is set by the specification's {@code resources}: a JVM that hosts several nodes has
-   * the sum of their heaps.
-   *
-   * <p>The default heap is enough for four producers of the largest records at a time, but at most
-   * half of the machine's memory. It also follows from {@code replica.fetch.response.max.bytes},
-   * {@code max.message.bytes} of the specified topics, the number of fetchers, and the buffer of
-   * the log cleaner.
-   *
-   * <p>A JVM ends with all its nodes if its heap is exhausted, or if it spends 80 % of four seconds
-   * collecting a full heap. If a node runs out of direct memory, or loses a thread to an error,
-   * only that node is stopped.
-   *
-   * <p>After a JVM has run out of memory, {@code verify()} and a node's {@code lastLogLines()}
-   * report the reason. The node's {@code start()} launches a new JVM.
+   * allow. The specification's {@code resources} set the heap.
    *
    * @throws IllegalArgumentException if it is less than 1 MiB, with which no broker can respond
    */
@@ -370,17 +315,6 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * Gives each cluster a new child JVM, which ends with it. If unspecified, the JVM waits a minute
    * for a cluster of the same kind, which then starts in half the time. The setting {@code
    * slipway.warm-start=false} has this effect for a whole JVM.
-   *
-   * <p>Clusters are of the same kind if they have the same version of Kafka, the same memory and
-   * the same settings of ZooKeeper. At most two JVMs wait, and they end with their parent. A JVM
-   * also ends if a node has failed in it, or if more than a quarter of its heap stays in use. A
-   * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn} or
-   * {@link #plugins}, and if it is secured and has ZooKeeper.
-   *
-   * <p>The clusters of the JUnit and Spring fixtures run in the warm server, which outlives their
-   * run. Those that it can't host share a child JVM, which hosts up to 48 nodes, with a heap of at
-   * most 2 GiB. A cluster of a fixture has its own JVM if it has TLS, SASL, a specified heap or a
-   * fixed target, or with {@code slipway.warm-start=false}.
    */
   @CheckReturnValue
   public EmbeddedTarget withoutWarmStart() {
@@ -436,16 +370,6 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * later JVM of this user. Each deployment gets a new cluster there. The warm server, a JVM that
    * outlives this one, has that cluster ready. If unspecified, each deployment has new ports, and
    * leaves no process.
-   *
-   * <p>A deployment gets other ports while another one has the address. A cluster that {@linkplain
-   * #withoutWarmStart() needs its own JVM} keeps its address, but is not ready ahead.
-   *
-   * <p>A cluster is not reused if its specification names ports, since no other cluster could use
-   * these meanwhile. On a platform without Unix domain sockets no cluster is reused.
-   *
-   * <p>The address is given up when it has been unused for the given time, when a node in the
-   * server has failed, when the machine has less than 5 % of its memory left, or when {@link Reuse}
-   * stops the server.
    *
    * @param idleTimeout how long the address is kept for the next deployment
    * @throws IllegalArgumentException if it is not positive, or this target keeps data in a folder

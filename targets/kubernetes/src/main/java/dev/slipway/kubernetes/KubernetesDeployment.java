@@ -66,20 +66,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While it is open, each method first reads the stored specification, so it follows the changes
  * of all callers. Once it is closed, or the cluster is deleted, it keeps the last plan.
- *
- * <p>A starting broker becomes ready only when its replicas are in sync, so a drain of Kubernetes
- * nodes waits for it. The check ignores partitions without a leader, and replicas that a
- * reassignment adds. A broker that gets no metadata for two minutes becomes ready, and logs a
- * warning. If the check is ended by hand, a deployment still restarts no broker that a partition
- * needs.
- *
- * <p>A KRaft controller is ready while its metadata log grows. A controller that has lost its
- * volume becomes ready only when it votes again, except during a migration from ZooKeeper.
- * Controllers that vote without data don't wait.
- *
- * <p>Nodes listen only at the ports of their plan. The JMX port that the scripts of the public
- * images open is turned off. With {@code jmx(...)}, the JVM has one further port, which accepts
- * only connections from its own pod.
  */
 public final class KubernetesDeployment implements Deployment {
 
@@ -183,11 +169,6 @@ public final class KubernetesDeployment implements Deployment {
   /**
    * {@inheritDoc} It applies to the specification that was deployed last.
    *
-   * <p>A certificate of your own or of cert-manager is checked before brokers can read it. If its
-   * validity begins within two minutes, the call waits. If a broker refuses the certificate, the
-   * call fails and restores the previous certificate. Deployments and maintenance make these checks
-   * too.
-   *
    * @throws ApplyException if a given certificate is invalid, or another deployment is changing the
    *     cluster
    */
@@ -243,10 +224,8 @@ public final class KubernetesDeployment implements Deployment {
   /**
    * Updates advertised addresses for as long as this deployment is open. When a load balancer or an
    * advertised Kubernetes node gets another address, the brokers are reconfigured without a
-   * restart, as soon as the new address leads to them. Without this method, the next {@linkplain
-   * KubernetesTarget#deploy deployment} does so, and {@link #verify()} reports the difference until
-   * then. The same holds for secured clusters and those in KRaft mode, whose brokers take other
-   * addresses only when they start. Nothing but addresses is changed. Needs {@code watch} on {@code
+   * restart. That needs a cluster with ZooKeeper that isn't secured; others take the address in
+   * their next {@linkplain KubernetesTarget#deploy deployment}. Needs {@code watch} on {@code
    * services}, and on {@code nodes} if their addresses are advertised.
    *
    * @return this deployment
@@ -394,29 +373,8 @@ public final class KubernetesDeployment implements Deployment {
    * {@inheritDoc}
    *
    * <p>Listeners for external clients are tested from this JVM. CLIENT and INTERNAL are tested
-   * through ports that the API server forwards, which needs {@code get} and {@code create} on
-   * {@code pods/portforward}. An existing ZooKeeper that is named by a Service is reached in the
-   * same way, which needs {@code get} on {@code services} and {@code list} on {@code pods} in its
-   * namespace. Any other existing ZooKeeper is reached at its address; if it is unreachable, the
-   * result is inconclusive.
-   *
-   * <p>In a mesh, a pod outside the mesh connects in plaintext to every port that is reserved for
-   * members, and each port must refuse it. This needs {@code create} and {@code delete} on {@code
-   * pods} and {@code get} on {@code pods/log} in the brokers' namespace; without these permissions,
-   * the result is inconclusive.
-   *
-   * <p>Each forwarded connection is a TLS connection to the API server, and the JDK caches up to
-   * 20,480 TLS sessions for a day. A program that verifies all day can limit that memory with
-   * {@code -Djavax.net.ssl.sessionCacheSize=100}.
-   *
-   * <p>The probe {@code broker settings} fails if brokers use different values for a specified
-   * setting or a default of topics, unless a value was set for a single broker. A note lists the
-   * values and versions that differ from the specification. The report names partitions that are in
-   * too few racks, or that have too few replicas to stay writable during a restart.
-   *
-   * <p>In a secured cluster, the report names certificates that are due. The verification logs in
-   * with as many passwords as it can in half of its time limit, and reports how many remain
-   * unchecked.
+   * through ports that the API server forwards. In a mesh, a temporary pod checks that the ports of
+   * members refuse plaintext.
    */
   @Override
   @CheckReturnValue
@@ -481,19 +439,9 @@ public final class KubernetesDeployment implements Deployment {
   }
 
   /**
-   * Gives a leader to each partition whose last replica in sync is lost. The replica with the
-   * latest leader epoch is elected, and of several the one with the highest end offset. Records
-   * that it lacks stay lost, even if the lost volume returns. A broker that waits with an empty or
-   * an outdated volume then starts, and copies the records. It leads those partitions again of
-   * which its volume lacks no committed record. One call recovers at most 1,000 partitions of an
-   * outdated volume.
-   *
-   * <p>The election follows KIP-966. The call warns of transactions that are open in the recovered
-   * partitions, since consumers with {@code read_committed} stop at them.
-   *
-   * <p>A broker compares its volume with the running replicas before it starts. After a crash, or
-   * from a copy of a running broker, it waits up to 30 seconds for the other brokers. So a crash of
-   * all brokers lasts 30 seconds longer.
+   * Gives a leader to each partition whose last replica in sync is lost. The most complete replica
+   * is elected. Records that it lacks stay lost, even if the lost volume returns. A broker that
+   * waits with an empty or an outdated volume then starts, and copies the records.
    *
    * @return the names of the partitions, such as {@code orders-0}; empty if none needs an election
    * @throws ApplyException if another deployment is changing the cluster
@@ -559,12 +507,6 @@ public final class KubernetesDeployment implements Deployment {
    * While one is stopped, its StatefulSet is deleted, so that Kubernetes does not restart any pod
    * of that kind. Each of these methods changes the cluster, and throws an {@link ApplyException}
    * while a deployment is changing it.
-   *
-   * <p>If this JVM ends meanwhile, the next deployment creates the StatefulSet again, and a
-   * deletion finds the pods. While a node is stopped, changes of the number of ZooKeeper servers or
-   * controllers, and of the volumes of nodes of its kind, are refused. Starting one of several
-   * stopped nodes needs {@code create} on {@code pods}. Starting a ZooKeeper server waits until it
-   * has joined the quorum.
    */
   @Override
   public Collection<? extends ClusterNode> nodes() {
@@ -591,23 +533,6 @@ public final class KubernetesDeployment implements Deployment {
    * for the cluster and contain no kept volumes, and no claims, workloads or clusters of others. A
    * second call, or one after an interruption, continues with the remaining objects.
    *
-   * <p>A namespace also stays if it contains a VolumeSnapshot, or if the Kubernetes cluster has
-   * VolumeSnapshots and the account may not list them. Workloads are pods, StatefulSets and
-   * Deployments, and also DaemonSets, Jobs and CronJobs if the account may list them. The preview
-   * and the progress name the objects that keep a namespace.
-   *
-   * <p>Objects are removed by the label {@code slipway.dev/cluster}. Services of {@code kubectl
-   * expose}, copies of objects that Slipway has applied, and cloned claims are kept. If you have
-   * restored the cluster's objects from YAML, deploy once before you delete the cluster. Two
-   * clusters with the same name can't share the namespace of ZooKeeper.
-   *
-   * <p>The dynamic settings of all brokers are deleted, except those without which a broker would
-   * delete records. The call is refused while the claim of a pod is being deleted.
-   *
-   * <p>Brokers need a quorum for a controlled shutdown. If the quorum is down, they get a grace
-   * period of one second. If the brokers are the controllers too, they get 15 seconds, and a broker
-   * that needs longer recovers its logs at its next start.
-   *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing
    * @throws NotReadyException if pods still exist after the time {@linkplain
@@ -621,8 +546,6 @@ public final class KubernetesDeployment implements Deployment {
   /**
    * {@inheritDoc} Returns when the pods are gone. Namespaces are deleted too, if they were created
    * for the cluster and contain no claims, workloads or clusters of others.
-   *
-   * <p>{@link #delete()} describes which other objects stay.
    *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing

@@ -107,12 +107,8 @@ public final class KubernetesTarget
    * NOT_FINISHED}. If unspecified, a call waits for its end.
    *
    * <p>A change that has begun continues on a daemon thread, so keep the client open. Repeat the
-   * call with the same arguments and options: it waits for that change, and gets its result or its
-   * failure, which is kept for two minutes. Deploying another specification or deleting the cluster
-   * cancels a continuing deployment. An {@link #update} gets the result if it has the same key, or
-   * else if its function edits the same topics and users. If it edits none, it needs a key or the
-   * same function object. If the JVM ends, the next call of any process continues the change.
-   * {@link #readyWithin} still decides when a change has failed.
+   * call with the same arguments and options to get its result. {@link #readyWithin} still decides
+   * when a change has failed.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    */
@@ -190,18 +186,12 @@ public final class KubernetesTarget
   }
 
   /**
-   * Defers the finalization of upgrades to a newer version of Kafka. The nodes run the new version,
-   * but the cluster keeps the protocol and feature versions of the old one, so the old version can
-   * be deployed again. The next deployment without this option finalizes the upgrade, after which a
-   * downgrade is impossible. A migration from ZooKeeper to KRaft likewise stops while it can be
-   * rolled back. If unspecified, a deployment finalizes the upgrade itself, once every node runs
-   * the newer version.
+   * Defers the finalization of an upgrade of Kafka, or of a migration to KRaft, so that the former
+   * specification can be deployed again. The nodes run the new version, but the cluster keeps the
+   * protocol and feature versions of the old one. The next deployment without this option finalizes
+   * the change, which is irreversible. If unspecified, a deployment finalizes the change itself.
    *
-   * <p>The hold is stored. An {@link #update} keeps it, unless its function sets a newer minor
-   * version or advances the migration.
-   *
-   * <p>With KRaft, the finalization enables the new version's features, except {@code
-   * kraft.version} (KAFKA-18979). With ZooKeeper, it restarts the brokers with the new protocol.
+   * <p>The hold is stored; see {@link #keepHold()}.
    *
    * @see <a href="https://kafka.apache.org/39/documentation.html#upgrade">Kafka: upgrading</a>
    */
@@ -288,12 +278,6 @@ public final class KubernetesTarget
    * --service-node-port-range}. Ports outside the range are then refused during planning. If
    * unspecified, the range is requested from the API server before anything is changed.
    *
-   * <p>The API server doesn't publish the range, and a dry run doesn't check it. So if the
-   * specification names NodePorts, the range is read from the error for a Service with an invalid
-   * port. That needs {@code create} of {@code services}, in {@code default} if the namespace
-   * doesn't exist yet. Without the permission, a port outside the range is rejected when its
-   * Service is applied.
-   *
    * @throws IllegalArgumentException if the ports are not a valid range
    */
   @CheckReturnValue
@@ -322,87 +306,13 @@ public final class KubernetesTarget
   }
 
   /**
-   * Launches a cluster, or changes the existing cluster of that name. It applies the differences,
-   * restarts outdated pods one at a time, and only while the quorum and the minimums of in-sync
-   * replicas hold, and returns when all pods serve. After an interruption at any moment, a second
-   * call continues from the state that it finds. If two deployments of a cluster run at once, the
-   * second waits for the first if the specifications are equal, and is refused otherwise. A Lease
-   * in the cluster's namespace coordinates them; it is held only while there is something to
-   * change.
+   * Launches a cluster, or changes the existing cluster of that name, and returns when all pods
+   * serve. Outdated pods restart one at a time, and only while the quorum and the minimums of
+   * in-sync replicas hold. After an interruption, a second call continues.
    *
    * <p>The specification replaces the stored one. If several callers change parts of it, use {@link
-   * #update}.
-   *
-   * <p>Changes by hand are undone, unless that would delete records or remove a DENY ACL. Such a
-   * value stays with the warning PLAN-160, until the specification changes that setting or {@link
-   * #undoManualChanges} names it. A missing ALLOW ACL is restored. No pod is ended while its claim
-   * is being deleted.
-   *
-   * <p>Before anything is changed, Kafka validates changed topics unless the settings or the image
-   * of the brokers change too. The permissions of the account are checked, new and changed objects
-   * are sent as a dry run, and changes of immutable fields of a StatefulSet are refused. For a
-   * namespace that does not exist, the dry run follows the creation of the namespace and precedes
-   * every other change.
-   *
-   * <p>A rejected dry run can therefore leave an empty namespace. Objects whose admission webhook
-   * supports no dry run are checked only when they are applied.
-   *
-   * <p>While a node isn't ready or external addresses are missing, topics, dynamic settings and
-   * users are changed through the running brokers. With ZooKeeper, a new partition needs as many
-   * running brokers as it has replicas. A new user gets its password only after the external
-   * addresses are assigned.
-   *
-   * <p>A broker that recovers its logs completes the recovery before it restarts. With KRaft, each
-   * restart waits up to 45 seconds until the other brokers have the current metadata. A restarted
-   * broker again leads the partitions that it led as their preferred replica. During a migration,
-   * Slipway changes the partition leaders of a broker that doesn't get back in sync. After the
-   * phase {@code KRAFT_BROKERS}, a broker whose replicas make no progress for a minute restarts
-   * once more.
-   *
-   * <p>To enlarge volumes, the StatefulSet is created again, with the fields of other field
-   * managers. Volumes that were kept from a deleted cluster keep their size. Once all pods have
-   * volumes, a topology spread changes from required to preferred, without a restart. The spread
-   * stays required if a patch changes it, and in manifests that were rendered before the volumes
-   * existed.
-   *
-   * <p>If the storage provider refuses a larger size, deploy a size between the present size and
-   * the refused size, which needs Kubernetes 1.34. A pod that has crashed with a full disk is
-   * replaced as soon as its volume is larger. Claims that were never bound are replaced when the
-   * StorageClass is corrected.
-   *
-   * <p>If the next pod can't restart yet, a pod that can restarts first, such as a lagging broker.
-   * Pods that aren't ready get up to 30 seconds and then restart together, unless their data may be
-   * needed or Kafka still uses the broker. Pods that a failed change has broken are replaced first,
-   * even without a quorum or while another node is down.
-   *
-   * <p>If this machine reaches a broker's external address, the broker restarts only while the
-   * addresses of the other brokers respond. An outdated broker whose address doesn't respond
-   * restarts first. After the restart, the deployment waits until the broker's own address responds
-   * again.
-   *
-   * <p>Brokers restart for a dynamic setting if they reject its value, if the value refers to an
-   * environment variable, or if a setting that they started with is removed. A single broker
-   * without a volume takes every dynamic setting without a restart. Thread pools are resized in
-   * steps that Kafka accepts. The comparison of running settings with the configuration files omits
-   * secrets and the settings of plug-ins, which brokers don't report.
-   *
-   * <p>A slow node delays changes of topics, dynamic settings and users by a minute at most, or by
-   * a quarter of the time limit if that is shorter. They don't wait for the partitions of a removed
-   * broker to move. If the cleanup policy changes, every shorter retention of that deployment waits
-   * until all brokers run. If a user is added, all changes of users wait until partitions have
-   * moved and new load balancers have addresses. If listeners change, changes of users take effect
-   * after the restarts.
-   *
-   * <p>Replicas are added before {@code min.insync.replicas} rises or brokers restart. A specified
-   * topic gets its specified replicas. A topic with several replicas, but not more than the
-   * brokers' minimum, gets one more than the minimum. An internal topic follows the brokers'
-   * setting, such as {@code offsets.topic.replication.factor}. A topic that was created while there
-   * was one broker gets {@code default.replication.factor}. A topic that has its own minimum, or
-   * was created with one replica among several brokers, is unchanged.
-   *
-   * <p>ZooKeeper servers are added or removed one in each stage, in which the other servers
-   * restart. Brokers restart in the last stage. If partitions have no leader although all brokers
-   * are ready, a warning names them.
+   * #update}. Changes by hand are undone, unless that would delete records or remove a DENY ACL.
+   * {@code docs/operations.md} describes each kind of change.
    *
    * @throws InvalidPlanException if the specification can't be planned, or names ports of this
    *     machine that are in use; nothing was changed
@@ -418,18 +328,7 @@ public final class KubernetesTarget
 
   /**
    * Deploys like {@link #deploy}, but only if its changes are exactly those that {@link #diff} has
-   * returned.
-   *
-   * <p>The approval is stored while the change is unfinished, so the same call continues after an
-   * interruption. It holds only for what remains of this specification. It ends with the change, or
-   * when another caller changes the specification, and doesn't cover a risk that has appeared
-   * since.
-   *
-   * <p>The approval is checked while the Lease is held. The call also fails, and changes nothing,
-   * if it can't read Kafka although the diff could.
-   *
-   * <p>If somebody changes a topic or an ACL during the deployment, it stops before any deletion or
-   * risk that the diff lacks.
+   * returned. After an interruption, the same call continues.
    *
    * @param approval the {@link Summary#approval()} of these changes
    * @throws ApplyException with the code {@code NOT_APPROVED} if the cluster or the specification
@@ -460,28 +359,8 @@ public final class KubernetesTarget
    * and none loses the change of another. Kafka validates changed topics before anything is stored.
    *
    * <p>Topics and users that the function doesn't change stay as they are, with any changes by
-   * hand. If only topics and users change, nothing else is compared, no node restarts, and nodes
-   * may be down. The exception is a change of users after which the listeners begin or cease to
-   * accept the tokens of ServiceAccounts: it restarts the brokers.
-   *
-   * <p>An accepted risk covers only what the specification changes against the last finished
-   * change, and what {@link #undoManualChanges} names. So a held upgrade, and a retention that was
-   * raised by hand, stay. A lock-out by hand ends only if the function changes its user and the
-   * caller accepts {@code WEAKENS_SECURITY}. Otherwise its DENY ACLs stay, and an update that would
-   * restore its ALLOW ACLs is refused.
-   *
-   * <p>A change of other options also completes an unfinished deployment. It has all topics and
-   * users after an unfinished {@link #deploy}, and if the only node of the quorum has no volume.
-   *
-   * <p>After a retryable failure the result may be stored already, so the function should be
-   * idempotent. A function that changes nothing continues unfinished updates, unless it edits only
-   * other topics and users than they have. Removing a missing topic or user is no edit. {@linkplain
-   * #update(String, String, String, UnaryOperator, Risk.Kind...) A key} tells such calls apart.
-   *
-   * <p>If another caller waits, a call that only continues an update stops with {@code
-   * CONCURRENT_CHANGE}, within 15 seconds of its first change. If it only waits, it stops after
-   * three times the duration of its comparison plus 15 seconds, or after half of the time of {@link
-   * #readyWithin}, whichever is earlier.
+   * hand. After a retryable failure the result may be stored already, so the function should be
+   * idempotent. {@code docs/in-a-service.md} has the rules for risks and repeated calls.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
@@ -606,16 +485,11 @@ public final class KubernetesTarget
 
   /**
    * Restarts nodes without a change, in the order and under the conditions of {@link #deploy}, and
-   * returns when all nodes serve. Like {@link #deploy}, it needs no consent: a cluster's only
-   * broker, controller or ZooKeeper server loses its data if it has no volume. After a loss of the
-   * metadata, the specified topics and users are created again.
+   * returns when all nodes serve. No object is applied. After an interruption, the same call
+   * continues.
    *
-   * <p>No object is applied, so a hold, patches and changes by hand stay. A named node that isn't
-   * ready restarts first. The others restart only when the remaining nodes are ready.
-   *
-   * <p>For a day after the beginning of an interrupted restart, a call for the same nodes continues
-   * it: it leaves out the nodes that have a new pod that is ready, with a warning. The next restart
-   * or deployment removes temporary replicas and a replication throttle.
+   * <p>It needs no consent, although a cluster's only broker, controller or ZooKeeper server loses
+   * its data if it has no volume.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
@@ -683,11 +557,6 @@ public final class KubernetesTarget
    *
    * <p>Changed addresses are followed only in a cluster with ZooKeeper that isn't secured.
    *
-   * <p>A starting broker looks for its rack in three places, and waits if it finds none. The first
-   * is its pod's labels, to which Kubernetes 1.35 and later copy zone and region. The second is a
-   * file that this method and {@link #deploy} write, for which they need {@code list} of {@code
-   * nodes}. The third is its volume, which has the rack of its last start.
-   *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
    * @return the changes that were made. One with the action {@code REFUSE} names its remedy.
@@ -712,13 +581,8 @@ public final class KubernetesTarget
    * Returns the objects that {@link #deploy} would apply, for {@code kubectl apply} or GitOps;
    * nothing is changed.
    *
-   * <p>NodePorts that are not specified are those that the Kubernetes cluster has already assigned.
-   * If none are assigned yet, the configuration files of the brokers that would advertise them are
-   * left out, so specify the ports if another tool applies the objects. A change in several stages,
-   * such as another version of Kafka or another number of ZooKeeper servers, is rendered as in its
-   * first stage; only {@link #deploy} continues with the next one. To check specified NodePorts,
-   * the range is requested from the API server as by {@link #diff}, unless {@link #nodePorts} sets
-   * it.
+   * <p>Specify the NodePorts if another tool applies the objects. A change in several stages is
+   * rendered as in its first stage.
    *
    * @throws InvalidPlanException if the specification can't be planned
    * @throws ApplyException if a specified NodePort is outside the range of the API server
@@ -730,27 +594,9 @@ public final class KubernetesTarget
   }
 
   /**
-   * Returns the changes that {@link #deploy} would make, with reasons and a summary; nothing is
-   * changed. If NodePorts are specified, the range of valid ones is needed. The API server reports
-   * it only in the error for an invalid port, so it is sent a Service with such a port. This needs
-   * {@code create} of {@code services}; without that permission, an invalid port is found only by
-   * the deployment.
-   *
-   * <p>Objects that the API server would refuse have the action {@code REFUSE}, as far as the
-   * account may patch them. The topics, settings and users of the running Kafka are compared
-   * through the brokers that are ready. {@link Summary#notCompared()} has what couldn't be read.
-   *
-   * <p>A change by hand that stays is in {@link Summary#kept()}, and has a warning. Warnings also
-   * name the topics that the specification no longer has, which stay in Kafka, and added brokers,
-   * to which no partition moves.
-   *
-   * <p>The steps include topics outside the specification that get further replicas. The plan's
-   * warnings are shown even if nothing changes. They affect neither {@link Changes#isEmpty()} nor
-   * the approval.
-   *
-   * <p>Values that an admission policy sets are no difference, if the account may send a dry run.
-   * The reason of a restart lists the fields and settings that differ for these pods. Missing
-   * permissions to write aren't reported.
+   * Returns the changes that {@link #deploy} would make, with their reasons, their risks and their
+   * approval; nothing is changed. It compares the objects, and the topics, settings and users of
+   * the running Kafka. {@link Summary#notCompared()} has what couldn't be read.
    *
    * @throws InvalidPlanException if the specification can't be planned
    * @throws ApplyException if {@link #deploy} would refuse the change before it begins
@@ -767,11 +613,6 @@ public final class KubernetesTarget
    * the copy to KRaft. No record is read, and the cluster isn't changed. Needs the artifact {@code
    * slipway-embedded}.
    *
-   * <p>The copy has as many brokers and controllers, but no secrets, TLS, plug-ins or settings from
-   * files. So the reported times don't include what real brokers need to restart. One JVM opens all
-   * replicas, with a file and two memory mappings for each. If the machine allows too few, this
-   * method throws and names the limit.
-   *
    * @throws IllegalArgumentException if deploying the specification wouldn't begin a migration
    * @throws NotReadyException if ZooKeeper can't be read
    */
@@ -785,14 +626,6 @@ public final class KubernetesTarget
    * network of this JVM. The report has one entry for each exposure on the class path, whatever the
    * specification exposes. Nothing is changed, and no exposure is tested: {@code verify()} does
    * that for a running cluster.
-   *
-   * <p>Missing permissions are reported as reasons and are no failure. The most complete report
-   * needs {@code list} of {@code nodes} and of {@code services} in all namespaces, and {@code get}
-   * of the namespace. To find out whether Kubernetes nodes are reachable, this JVM connects to the
-   * kubelet port of some of them.
-   *
-   * <p>The check of TLS passthrough needs {@code list} of {@code gateways} and {@code
-   * ingressclasses}.
    */
   @CheckReturnValue
   public WaysIn checkExposures(ClusterSpec spec) {
@@ -813,14 +646,8 @@ public final class KubernetesTarget
   }
 
   /**
-   * Connects to a running cluster. The plan is the one that was deployed, even if the Kubernetes
-   * cluster has changed since. Clusters that an older version of Slipway deployed, and those with
-   * hundreds of brokers, don't store their plan. They are planned again, and problems that this
-   * finds are in {@code plan().warnings()}.
-   *
-   * <p>Secret settings and variables are read from the cluster's Secret and StatefulSets, which
-   * needs {@code get} of them. Without that permission, they are masked in {@code plan().spec()},
-   * and {@link #deploy} refuses the specification until they are set again.
+   * Connects to a running cluster, with the specification and the plan that were deployed last.
+   * Secrets that the account may not read are masked.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers

@@ -16,16 +16,6 @@ import java.util.function.UnaryOperator;
  * The calls that a service makes for the tenants of a running cluster. A {@link KubernetesTarget}
  * has them, and {@link #embedded} provides them for a test without Kubernetes. Both are safe for
  * use by several threads.
- *
- * <p>On Kubernetes, each call that has changed something writes one Kubernetes Event, also if it
- * fails. The Event has the names of what was changed, and no values. Without the permission to
- * create Events, the call goes on. An open deployment is never outdated: its {@code spec()}, {@code
- * plan()} and client settings read the stored state with one request.
- *
- * <p>If the calling thread is interrupted, a call on Kubernetes stops its change, releases the
- * Lease, and fails with {@code INTERRUPTED}. An update that continues after {@linkplain
- * KubernetesTarget#withTimeout a timeout} can't be cancelled: it runs until it succeeds or fails,
- * and other callers wait for it.
  */
 public interface UpdatableTarget {
 
@@ -57,22 +47,8 @@ public interface UpdatableTarget {
    * once, and callers take turns. Kafka validates changed topics before anything is changed. Topics
    * and users that the function doesn't change stay as they are, with any changes by hand.
    *
-   * <p>To undo changes by hand, run {@link KubernetesTarget#diff} with the stored specification. If
-   * {@code summary().specification()} of the result is empty, pass its approval to {@link
-   * KubernetesTarget#deployApproved}.
-   *
-   * <p>An accepted risk covers only the difference that the function makes. An added topic may
-   * exist already, which the result reports. The topic then keeps its records, and the settings
-   * that aren't specified. Kafka doesn't validate topics in advance if the same call changes the
-   * settings or the image of the brokers. Broker settings are checked only by the planner.
-   *
-   * <p>If only topics and users change, the call continues no unfinished change of the brokers. It
-   * warns of such a change, also if the function requests that change again. A broker may be down,
-   * unless replicas move or {@code min.insync.replicas} rises. The function {@code spec -> spec}
-   * completes the unfinished updates of all callers.
-   *
-   * <p>An exception of the function reaches the caller unchanged. Only a {@code
-   * KubernetesClientException} becomes a {@code ProvisioningException}.
+   * <p>An accepted risk covers only the difference that the function makes. {@code
+   * docs/in-a-service.md} has the rules for risks and repeated calls.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
@@ -92,17 +68,8 @@ public interface UpdatableTarget {
 
   /**
    * Makes an {@linkplain #update(String, String, UnaryOperator, Risk.Kind...) update} with a key,
-   * by which its repetition is recognized. Pass the same key from the first attempt on.
-   *
-   * <p>Without a key, a function that changes nothing and edits no topic or user could be that of
-   * any caller, such as a repeated {@link ClusterSpec#withoutUser}. It continues all unfinished
-   * updates, and can fail with them. With a key, it continues those with this key, and gets only
-   * their results after a timeout. It returns with a warning about other unfinished updates, even
-   * if it asks for the same change of the nodes. If an update with this key continues in this JVM
-   * after a timeout, the call waits for its end.
-   *
-   * <p>Any call still completes the topics and users that it edits, and the mere removal of a user.
-   * A function that builds the whole specification anew continues all updates.
+   * by which its repetition is recognized. A repeated call then continues only the unfinished
+   * updates with this key. Pass the same key from the first attempt on.
    *
    * <p>The default implementation only checks the key. That suits a target that keeps no unfinished
    * updates, such as an embedded one. A wrapper of another target should pass the key on.

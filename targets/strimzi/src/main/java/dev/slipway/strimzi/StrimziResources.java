@@ -62,32 +62,7 @@ public final class StrimziResources {
    * If they have topics or users, they are listed as omissions. For topics and users without a
    * {@code Kafka} resource, a default cluster is assumed.
    *
-   * <p>A kustomization is read if it lists local files, and changes nothing but their namespace.
-   * Files below its folder that it doesn't include are omissions. Any other kustomization with
-   * Strimzi's resources is refused, and so is a Helm chart. The message has the command that
-   * renders the whole overlay or chart, and names the sources beside it. Several overlays of one
-   * base are refused if they have different files; pass the folder of one overlay.
-   *
-   * <p>The resources of a linked or hidden subfolder are omissions; pass the subfolder as a further
-   * path. A topic or user outside the operator's {@code watchedNamespace} is an omission. So is a
-   * file with topics or users in another form: a {@code .j2} or Terraform file, the values of a
-   * chart, an OpenShift {@code Template}, or another API group. Markdown and other documentation
-   * are ignored.
-   *
-   * <p>The first {@code internal} listener becomes CLIENT, and node pools of one role are merged.
-   * The specification is secured only if the cluster has authentication or authorization.
-   * Annotations of the operator that Slipway ignores, such as {@code strimzi.io/managed: "false"},
-   * are omissions. A resource with such an annotation is still read.
-   *
-   * <p>A node has one volume: the largest persistent one of its role, if there is any. A setting
-   * that {@code validate} refuses is left out, and a refused number of replicas or of in-sync
-   * replicas is lowered. Each such change is an omission. So is each other error of {@code
-   * validate}, such as a load balancer without credentials, which you must correct yourself.
-   *
-   * <p>A file has at most 32 MiB, and a value or comment at most 4,194,304 characters. A resource
-   * has at most 100,000 values in 100 levels. All resources together have at most 600,000 values,
-   * 12,000,000 characters and 60,000 omissions. The status and the unused metadata of topics and
-   * users don't count, so an export of 25,000 topics is read with a heap of 256 MiB.
+   * <p>{@code docs/strimzi.md} has the rules for kustomizations and folders, and the size limits.
    *
    * @throws IllegalArgumentException with file and line, if a file isn't YAML or the resources
    *     describe no single cluster; with the command, if Kustomize or Helm has to render them

@@ -132,19 +132,6 @@ public final class StrimziTarget
    * <p>With {@link KafkaSpec#DEFAULT_VERSION}, the operator chooses the version of Kafka, unless
    * the specification {@linkplain KafkaSpec#pinVersion() pins} it.
    *
-   * <p>The users, the node pools and the {@code Kafka} resource are applied first. The topics
-   * follow when all nodes are ready, but get their longer retentions before a default gets shorter.
-   * Liveness probes allow three minutes for a start, and the topic and user operators request 100m
-   * of CPU. In a secured cluster, Slipway connects as the super user {@code <cluster>-slipway-tls}
-   * or {@code <cluster>-slipway-scram}.
-   *
-   * <p>A new cluster fails within 20 seconds if no operator watches its namespace. A deployment
-   * fails early if the operator refuses a resource ({@code OPERATOR_REFUSED}) or a pod crashes
-   * repeatedly. It fails after 15 seconds if a pod can't get its image, a Secret or a ConfigMap.
-   * The same limit applies to a pod that can't be scheduled, unless an autoscaler reacts. The
-   * operator applies a correction only after its current attempt times out, by default after five
-   * minutes.
-   *
    * @throws InvalidPlanException if Strimzi can't run the specification, or would ignore a part of
    *     it; nothing was changed
    * @throws ApplyException if no operator runs, an object belongs to others, or the operator can't

@@ -54,34 +54,9 @@ public final class ClusterDescription {
   public record Broker(int id, Endpoint address, Optional<String> rack) {}
 
   /**
-   * Returns the cluster as a specification. Equal clusters give equal specifications.
-   *
-   * <p>The specification has these parts:
-   *
-   * <ul>
-   *   <li>The version is the release of the metadata version, such as {@code 3.9.0}. A release that
-   *       Slipway doesn't know yet is read as the last known release, with an omission.
-   *   <li>The id of the first broker is kept if the ids have no gaps. Racks become {@code
-   *       zonesAsRacks()}, and {@link #brokers()} has their names.
-   *   <li>The broker settings are the first broker's non-default values, replication factors and
-   *       in-sync minimums. Addresses, folders, security settings and unknown settings are left
-   *       out.
-   *   <li>A setting that Slipway refuses on Kubernetes is left out, and a refused number of
-   *       replicas or of in-sync replicas is lowered. The origin keeps the original values.
-   *   <li>The storage is unspecified.
-   *   <li>The users are all principals with a SCRAM password, an ACL or a quota.
-   *   <li>The ACLs are those of all users and of {@code User:*}. Kafka doesn't report {@code
-   *       super.users}. Slipway detects {@code allow.everyone.if.no.acl.found} only if ACLs deny
-   *       the reading user a topic or {@code CLUSTER_ACTION}.
-   *   <li>The listener has no TLS if the cluster was read without TLS.
-   *   <li>All quotas are kept. A cluster with quotas but no authorizer becomes a secured cluster
-   *       whose users have all permissions.
-   * </ul>
-   *
-   * <p>Each user's name is derived from its principal: {@code CN=app,O=B} becomes {@code app}. If
-   * {@code CN=app,O=C} exists too, both names get a suffix that is computed from the principal, and
-   * no user is named {@code app}. A principal that is already a valid name gets no suffix, unless
-   * another principal differs from it only in case.
+   * Returns the cluster as a specification: its version, broker settings, topics, users, ACLs and
+   * quotas. Equal clusters give equal specifications. {@link #omissions()} lists what is left out,
+   * and {@code docs/existing-clusters.md} has the rules.
    */
   public ClusterSpec spec() {
     return spec;

@@ -128,16 +128,6 @@ public final class ExistingCluster {
    * Checks that each broker responds at the address that it advertises to this client. The report
    * names the brokers whose address can't be reached from here, or leads to another broker. An
    * address that doesn't respond takes half of the time limit.
-   *
-   * <p>The report has these results:
-   *
-   * <ul>
-   *   <li>{@code no response from <address>}: the address can't be resolved or reached from here,
-   *       or the broker is down.
-   *   <li>{@code broker 307 at <address>}: addresses are swapped or shared, or a proxy balances the
-   *       connections. This check needs {@code DESCRIBE_CONFIGS} for the cluster.
-   *   <li>{@code a broker of another cluster at <address>}: the address belongs to another cluster.
-   * </ul>
    */
   @CheckReturnValue
   public VerificationReport verify() {

@@ -29,24 +29,8 @@ import java.util.stream.Stream;
  * A small cluster for tests with the topics, portable settings, users, permissions and quotas of
  * another one. It has no records, and its own passwords and certificates. Objects are immutable.
  *
- * <p>A twin also differs from its original in these ways:
- *
- * <ul>
- *   <li>Replication factors are capped at the number of brokers, and in-sync minimums at one less
- *       than the replicas.
- *   <li>It runs the original's minor version of Kafka if that version is available. Otherwise it
- *       runs a server artifact, preferably of the original's major version. The setting {@code
- *       slipway.kafka-version} overrides this choice.
- *   <li>A plaintext listener CLIENT stays plaintext, and users get a second listener, {@code
- *       users}. Anonymous clients connect to {@code bootstrapServers("client")}. {@code
- *       bootstrapServers()} returns the plaintext listener only if anonymous clients may do
- *       everything. Without {@code slipway-exposure}, users and anonymous clients share one
- *       listener with TLS.
- *   <li>The SASL listeners and passwords of a takeover are left out.
- *   <li>With {@code allow.everyone.if.no.acl.found=true}, resources without ACLs stay open, unless
- *       a user has {@code admin(true)}. Such a user has ACLs for all resources, so no resource
- *       stays open.
- * </ul>
+ * <p>{@link #omissions()} lists how it differs from its original, and {@code
+ * docs/existing-clusters.md} has the rules.
  */
 public final class Twin {
   private static final int BROKERS = 3;
