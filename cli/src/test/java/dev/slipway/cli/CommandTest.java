@@ -232,7 +232,14 @@ class CommandTest {
   void neverReportsIncompleteComparisonAsNoChanges() {
     Summary incomplete = new Summary(List.of(), 0, List.of(), "0a", List.of("topics"), List.of());
 
-    assertThat(ExitCode.of(new Changes(List.of(), incomplete, List.of()))).isEqualTo(ExitCode.RETRYABLE);
-    assertThat(ExitCode.of(new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of()))).isEqualTo(ExitCode.SUCCESS);
+    assertThat(ExitCode.of(new Changes(List.of(), incomplete, List.of())))
+        .isEqualTo(ExitCode.RETRYABLE);
+    assertThat(
+            ExitCode.of(
+                new Changes(
+                    List.of(),
+                    new Summary(List.of(), 0, List.of(), "", List.of(), List.of()),
+                    List.of())))
+        .isEqualTo(ExitCode.SUCCESS);
   }
 }

@@ -24,14 +24,13 @@ final class ExposureValidation {
   }
 
   static void requireUnset(String what, int value, OptionalInt before) {
+    requireUnset(what, value, before.stream().boxed().findFirst());
+  }
+
+  static <T> void requireUnset(String what, T value, Optional<T> before) {
     if (before.isPresent()) {
       throw new IllegalStateException(
-          what
-              + " is set twice, to "
-              + before.getAsInt()
-              + " and to "
-              + value
-              + ". Set it only once.");
+          what + " is set twice, to " + before.get() + " and to " + value + ". Set it only once.");
     }
   }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.slipway.core.internal.advice.Option;
-import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
@@ -30,26 +29,9 @@ import java.util.function.Consumer;
  * Kubernetes cluster needs a load balancer implementation that assigns addresses. No permission to
  * read nodes is needed.
  *
- * <p>Addresses are assigned after the Services are created. Brokers start without them. An address
- * is advertised as soon as it leads to the right broker from the machine that deploys. With KRaft
- * or in a secured cluster, the broker restarts for it. Host names have priority over IP addresses.
- * If an address changes later, the next deployment advertises the new one, and {@code verify()}
- * reports the difference until then. Two brokers with the same address and port are rejected before
- * the address is advertised.
- *
- * <p>When brokers are added, the deployment waits for their addresses, up to one minute or a
- * quarter of its time limit. Then it starts the brokers without addresses, since some load
- * balancers wait for a running pod. In that case, the new partitions of the deployment get replicas
- * only on the other brokers; call {@code rebalance()} afterwards.
- *
- * <p>With {@link #hostTemplate} or {@link #hosts}, brokers advertise DNS names from their start
- * instead, and certificates need no addresses. Slipway creates no DNS records, but {@link
- * #brokerAnnotation} can request them from external-dns.
- *
- * <p>A deployment waits for the load balancers, and warns of names that don't resolve yet. {@code
- * verify()} fails until all names resolve. From version 0.22 on, external-dns reads the annotation
- * {@code external-dns.kubernetes.io/hostname}. Earlier versions read only {@code
- * external-dns.alpha.kubernetes.io/hostname}, so set both while you upgrade external-dns.
+ * <p>Addresses are assigned after the Services are created, and brokers start without them. With
+ * {@link #hostTemplate} or {@link #hosts}, brokers advertise DNS names from their start instead.
+ * {@code docs/exposures.md} describes both cases.
  *
  * <p>If no port is specified, broker 0 has the listener's port and the other brokers the next ones.
  * The ports must differ if load balancers use the addresses of the Kubernetes nodes, as in k3s, or
@@ -148,70 +130,12 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
     this.bootstrapAddress = draft.bootstrapAddress.map(TextFormat.IP_ADDRESS::normalize);
     this.bootstrapAnnotations =
         ExposureValidation.normalized(draft.bootstrapAnnotations, TextFormat.FREE_TEXT);
-    requireNames();
+    LoadBalancerChecks.requireHosts(host, brokerAnnotations);
+    LoadBalancerChecks.requireBootstrap(hasBootstrap(), bootstrapAnnotations, from);
     port.ifPresent(number -> ExposureValidation.requirePort("port of the load balancers", number));
     from.ifPresent(
         number -> ExposureValidation.requirePort("first port of the load balancers", number));
-    if (local && sharing.equals(Optional.of(AddressSharing.METALLB))) {
-      throw new IllegalStateException(
-          Option.LOCAL
-              + " can't be combined with "
-              + Option.SHARING.with(AddressSharing.METALLB)
-              + ". MetalLB shares no address among Services with externalTrafficPolicy Local that select different pods.\n  fix: remove "
-              + Option.LOCAL
-              + " or "
-              + Option.SHARING);
-    }
-    if (sharing.isPresent() && port.isPresent()) {
-      throw new IllegalStateException(
-          Option.PORT.with(port.getAsInt())
-              + " can't be combined with "
-              + Option.SHARING
-              + ". Brokers that share an address need different ports.\n  fix: replace "
-              + Option.PORT
-              + " with "
-              + Option.FROM
-              + ", or remove "
-              + Option.PORT);
-    }
-  }
-
-  private void requireNames() {
-    if (host.orElse(null) instanceof HostSource.OfNodes) {
-      throw new InvalidValueException(
-          "host", HostOptions.describe(host.get()), "DNS names of the load balancers");
-    }
-    brokerAnnotations.forEach((key, value) -> {
-      if (value.contains(HOST) && host.isEmpty()) {
-        throw new IllegalStateException(
-            "brokerAnnotation "
-                + key
-                + " uses "
-                + HOST
-                + " in '"
-                + value
-                + "', but the brokers have no host names.\n  fix: set "
-                + Option.HOST_TEMPLATE
-                + " or "
-                + Option.HOSTS
-                + " before "
-                + Option.BROKER_ANNOTATION);
-      }
-    });
-    if (!hasBootstrap() && !bootstrapAnnotations.isEmpty()) {
-      throw new IllegalStateException(
-          "bootstrapAnnotation "
-              + String.join(", ", bootstrapAnnotations.keySet())
-              + " needs a bootstrap load balancer.\n  fix: set "
-              + Option.WITH_BOOTSTRAP
-              + " or "
-              + Option.BOOTSTRAP
-              + " before "
-              + Option.BOOTSTRAP_ANNOTATION);
-    }
-    if (hasBootstrap() && from.isPresent()) {
-      ExposureValidation.requirePort("port of the bootstrap load balancer", from.getAsInt() - 1);
-    }
+    LoadBalancerChecks.requireSharable(sharing, local, port);
   }
 
   private boolean hasBootstrap() {
@@ -341,14 +265,7 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker bootstrapAddress(String address) {
-    bootstrapAddress.ifPresent(before -> {
-      throw new IllegalStateException(
-          "bootstrapAddress is set twice, to "
-              + before
-              + " and to "
-              + address
-              + ". Set it only once.");
-    });
+    ExposureValidation.requireUnset("bootstrapAddress", address, bootstrapAddress);
     return with(draft -> draft.bootstrapAddress = Optional.of(address));
   }
 
@@ -360,10 +277,7 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker bootstrap(String host) {
-    bootstrap.ifPresent(before -> {
-      throw new IllegalStateException(
-          "bootstrap is set twice, to " + before + " and to " + host + ". Set it only once.");
-    });
+    ExposureValidation.requireUnset("bootstrap", host, bootstrap);
     return with(draft -> draft.bootstrap = Optional.of(host));
   }
 
@@ -390,14 +304,7 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker loadBalancerClass(String name) {
-    loadBalancerClass.ifPresent(before -> {
-      throw new IllegalStateException(
-          "loadBalancerClass is set twice, to "
-              + before
-              + " and to "
-              + name
-              + ". Set it only once.");
-    });
+    ExposureValidation.requireUnset("loadBalancerClass", name, loadBalancerClass);
     return with(draft -> draft.loadBalancerClass = Optional.of(name));
   }
 
@@ -449,10 +356,7 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    *     {@link #port}
    */
   public LoadBalancerPerBroker sharing(AddressSharing by) {
-    sharing.ifPresent(before -> {
-      throw new IllegalStateException(
-          "sharing is set twice, to " + before + " and to " + by + ". Set it only once.");
-    });
+    ExposureValidation.requireUnset("sharing", by, sharing);
     return with(draft -> draft.sharing = Optional.of(by));
   }
 

@@ -12,9 +12,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The requirements of an exposure, such as a NodePort for each broker. The planner meets them with
@@ -182,15 +179,14 @@ public sealed interface ExposureNeeds {
     return Map.of();
   }
 
-  /**
-   * Calls the method of {@code cases} for this variant and returns its result. Each variant has a
-   * method of its own there. That of a variant from a later version is a default method, so
-   * existing implementations of {@link Cases} keep working.
-   */
-  <T> T match(Cases<T> cases);
+  /** Calls the method of {@code cases} for this variant, and returns its result. */
+  default <T> T match(Cases<T> cases) {
+    return ExposureCases.match(this, cases);
+  }
 
   /**
-   * A function for each variant of the requirements, for use with {@link ExposureNeeds#match}.
+   * A function for each variant, for use with {@link ExposureNeeds#match}. A later variant has a
+   * default method, which throws an {@link UnsupportedOperationException}.
    *
    * @param <T> the type of the result
    */
@@ -201,9 +197,7 @@ public sealed interface ExposureNeeds {
     /** Handles a host port, which is open only on the Kubernetes node of the broker. */
     T portOfOwnMachine(PortOfOwnMachine needs);
 
-    /**
-     * Handles one NodePort for all brokers, which leads to the broker on the same Kubernetes node.
-     */
+    /** Handles one NodePort for all brokers, which leads to the broker on its Kubernetes node. */
     T sharedNodePort(SharedNodePort needs);
 
     /** Handles a Service for each broker, which is reached by its DNS name. */
@@ -221,31 +215,14 @@ public sealed interface ExposureNeeds {
     /** Handles a forwarded local port for each broker. */
     T forwardedPort(ForwardedPort needs);
 
-    /**
-     * Handles one port for all brokers, which a proxy routes by host name.
-     *
-     * @throws UnsupportedOperationException if not overridden
-     */
+    /** Handles one port for all brokers, which a proxy routes by host name. */
     default T serverNameRouting(ServerNameRouting needs) {
-      throw unsupported(needs);
+      throw ExposureCases.unsupported(needs, this);
     }
 
-    /**
-     * Handles a port for each broker at a proxy.
-     *
-     * @throws UnsupportedOperationException if not overridden
-     */
+    /** Handles a port for each broker at a proxy. */
     default T portRouting(PortRouting needs) {
-      throw unsupported(needs);
-    }
-
-    private UnsupportedOperationException unsupported(ExposureNeeds needs) {
-      return new UnsupportedOperationException(
-          getClass().getName()
-              + " doesn't support exposures that require "
-              + needs.getClass().getSimpleName()
-              + ".\n  fix: override the method of ExposureNeeds.Cases that takes this type, or use"
-              + " another exposure");
+      throw ExposureCases.unsupported(needs, this);
     }
   }
 
@@ -277,9 +254,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public SortedSet<Integer> namedPorts(int brokers) {
-      return firstPort.isPresent()
-          ? consecutive(firstPort.getAsInt(), brokers)
-          : Collections.emptySortedSet();
+      return ConsecutivePorts.from(firstPort, brokers);
     }
 
     @Override
@@ -299,12 +274,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public OptionalInt clientPort(int ordinal, int podPort) {
-      return offset(firstPort, ordinal);
-    }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.portOnEveryMachine(this);
+      return ConsecutivePorts.at(firstPort, ordinal);
     }
   }
 
@@ -342,11 +312,6 @@ public sealed interface ExposureNeeds {
     public Optional<NodeAddressType> ownNodeAddress() {
       return preferred;
     }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.portOfOwnMachine(this);
-    }
   }
 
   /**
@@ -378,7 +343,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public SortedSet<Integer> namedNodePorts(int brokers) {
-      return port.isPresent() ? consecutive(port.getAsInt(), 1) : Collections.emptySortedSet();
+      return ConsecutivePorts.from(port, 1);
     }
 
     @Override
@@ -395,11 +360,6 @@ public sealed interface ExposureNeeds {
     public OptionalInt clientPort(int ordinal, int podPort) {
       return port;
     }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.sharedNodePort(this);
-    }
   }
 
   /** A Service for each broker. Clients connect to its DNS name and the port of the listener. */
@@ -412,11 +372,6 @@ public sealed interface ExposureNeeds {
     @Override
     public Optional<ServiceType> serviceType() {
       return Optional.of(ServiceType.CLUSTER_IP);
-    }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.serviceOfOwn(this);
     }
   }
 
@@ -449,11 +404,6 @@ public sealed interface ExposureNeeds {
     public Optional<ServiceType> serviceType() {
       return Optional.of(ServiceType.EXTERNAL_NAME);
     }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.aliasOfOwn(this);
-    }
   }
 
   /**
@@ -469,9 +419,7 @@ public sealed interface ExposureNeeds {
     /** Rejects a port outside 1-65535, and a step that is neither 0 nor 1. */
     public GivenAddress {
       firstPort.ifPresent(port -> Require.port("first port of the exposure", port));
-      if (step != 0 && step != 1) {
-        throw new InvalidValueException("step between the ports of brokers", step, "0 or 1");
-      }
+      ConsecutivePorts.requireStep(step);
     }
 
     @Override
@@ -481,19 +429,12 @@ public sealed interface ExposureNeeds {
 
     @Override
     public SortedSet<Integer> namedPorts(int brokers) {
-      return firstPort.isPresent() && step == 1
-          ? consecutive(firstPort.getAsInt(), brokers)
-          : Collections.emptySortedSet();
+      return step == 1 ? ConsecutivePorts.from(firstPort, brokers) : Collections.emptySortedSet();
     }
 
     @Override
     public OptionalInt clientPort(int ordinal, int podPort) {
       return OptionalInt.of(firstPort.orElse(podPort) + ordinal * step);
-    }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.givenAddress(this);
     }
   }
 
@@ -524,9 +465,7 @@ public sealed interface ExposureNeeds {
     /** Rejects a port outside 1-65535, and a step that is neither 0 nor 1. */
     public LoadBalancerOfOwn {
       firstPort.ifPresent(port -> Require.port("first port of the load balancers", port));
-      if (step != 0 && step != 1) {
-        throw new InvalidValueException("step between the ports of brokers", step, "0 or 1");
-      }
+      ConsecutivePorts.requireStep(step);
 
       bootstrap = bootstrap.map(TextFormat.HOST::normalize);
       if ((bootstrap.isPresent() || unnamedBootstrap) && firstPort.isPresent()) {
@@ -568,9 +507,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public SortedSet<Integer> namedPorts(int brokers) {
-      return firstPort.isPresent() && step == 1
-          ? consecutive(firstPort.getAsInt(), brokers)
-          : Collections.emptySortedSet();
+      return step == 1 ? ConsecutivePorts.from(firstPort, brokers) : Collections.emptySortedSet();
     }
 
     @Override
@@ -586,11 +523,6 @@ public sealed interface ExposureNeeds {
     @Override
     public OptionalInt clientPort(int ordinal, int podPort) {
       return OptionalInt.of(firstPort.orElse(podPort) + ordinal * step);
-    }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.loadBalancerOfOwn(this);
     }
   }
 
@@ -609,9 +541,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public SortedSet<Integer> namedPorts(int brokers) {
-      return firstPort.isPresent()
-          ? consecutive(firstPort.getAsInt(), brokers)
-          : Collections.emptySortedSet();
+      return ConsecutivePorts.from(firstPort, brokers);
     }
 
     @Override
@@ -626,12 +556,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public OptionalInt clientPort(int ordinal, int podPort) {
-      return offset(firstPort, ordinal);
-    }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.forwardedPort(this);
+      return ConsecutivePorts.at(firstPort, ordinal);
     }
   }
 
@@ -675,11 +600,6 @@ public sealed interface ExposureNeeds {
     public boolean routedByServerName() {
       return true;
     }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.serverNameRouting(this);
-    }
   }
 
   /**
@@ -708,7 +628,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public SortedSet<Integer> namedPorts(int brokers) {
-      return consecutive(firstPort, brokers);
+      return ConsecutivePorts.from(OptionalInt.of(firstPort), brokers);
     }
 
     @Override
@@ -720,20 +640,5 @@ public sealed interface ExposureNeeds {
     public OptionalInt clientPort(int ordinal, int podPort) {
       return OptionalInt.of(firstPort + ordinal);
     }
-
-    @Override
-    public <T> T match(Cases<T> cases) {
-      return cases.portRouting(this);
-    }
-  }
-
-  private static SortedSet<Integer> consecutive(int first, int count) {
-    return IntStream.range(first, first + count)
-        .boxed()
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static OptionalInt offset(OptionalInt first, int ordinal) {
-    return first.isPresent() ? OptionalInt.of(first.getAsInt() + ordinal) : first;
   }
 }

@@ -27,9 +27,7 @@ public abstract non-sealed class KraftSpec extends NodeSpec implements MetadataQ
 
   KraftSpec() {}
 
-  /**
-   * The number of controllers. It should be odd, since a quorum is more than half of them.
-   */
+  /** The number of controllers. It should be odd, since a quorum is more than half of them. */
   public abstract int controllers();
 
   /** {@inheritDoc} See {@link #controllers()}. */

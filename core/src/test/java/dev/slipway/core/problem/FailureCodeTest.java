@@ -21,7 +21,8 @@ class FailureCodeTest {
     Exception refusal =
         new IllegalStateException("settings", new RequestRefusedException("denied"));
 
-    assertThat(new NotReadyException(FailureCode.TIMED_OUT, "late", List.of()).code()).isEqualTo(FailureCode.TIMED_OUT);
+    assertThat(new NotReadyException(FailureCode.TIMED_OUT, "late", List.of()).code())
+        .isEqualTo(FailureCode.TIMED_OUT);
     assertThat(new NotReadyException(FailureCode.TIMED_OUT, "late", List.of(), refusal).code())
         .isEqualTo(FailureCode.KAFKA_REFUSED);
   }

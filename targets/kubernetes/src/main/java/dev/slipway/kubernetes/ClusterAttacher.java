@@ -1,11 +1,14 @@
 package dev.slipway.kubernetes;
 
 import dev.slipway.core.internal.log.Loggers;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import java.util.Optional;
 import org.slf4j.Logger;
 
@@ -21,6 +24,13 @@ final class ClusterAttacher {
 
   KubernetesDeployment attach() {
     return new KubernetesDeployment(target, openAccess(new StateReader(target).plan()));
+  }
+
+  /** Returns the stored specification. During a change in stages, it is that of the last stage. */
+  ClusterSpec spec() {
+    ClusterState state =
+        target.cluster().state(target.client()).orElseThrow(target.cluster()::notFound);
+    return LastStage.of(state, new StateReader(target).spec(state));
   }
 
   /**

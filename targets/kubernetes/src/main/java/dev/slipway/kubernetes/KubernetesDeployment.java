@@ -6,12 +6,9 @@ import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
@@ -43,9 +40,7 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
-import java.io.IOException;
 import java.math.BigInteger;
-import java.net.MalformedURLException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
@@ -72,6 +67,7 @@ public final class KubernetesDeployment implements Deployment {
   private final TargetContext target;
   private final KubernetesAccess access;
   private final CurrentPlan current;
+  private final ExposedAddresses exposed;
   private @Nullable AddressFollower following;
   private final LazyPage page = new LazyPage();
   private volatile Optional<VerificationReport> lastVerification = Optional.empty();
@@ -80,6 +76,7 @@ public final class KubernetesDeployment implements Deployment {
     this.target = target;
     this.access = access;
     this.current = new CurrentPlan(target, access);
+    this.exposed = new ExposedAddresses(access);
   }
 
   @Override
@@ -245,36 +242,7 @@ public final class KubernetesDeployment implements Deployment {
    * @throws IllegalStateException if the cluster has no Prometheus, or its pod does not serve
    */
   public URI prometheus() {
-    return read(() -> findPrometheus());
-  }
-
-  private URI findPrometheus() {
-    CompanionPlan prometheus =
-        access
-            .plan()
-            .monitoring()
-            .flatMap(monitoring -> monitoring.companion(CompanionPlan.Role.PROMETHEUS))
-            .orElseThrow(() ->
-                new IllegalStateException(
-                    "cluster "
-                        + access.plan().name()
-                        + " has no Prometheus.\n  fix: add Prometheus to monitoring(...), and deploy again"));
-    Optional<EntrancePlan> exposedPort =
-        access.plan().entrance(prometheus.party(), EntrancePlan.OUTSIDE);
-    if (exposedPort.isPresent()) {
-      return URI.create("http://" + addresses(exposedPort.get()).get(0));
-    }
-    try {
-      return access
-          .companion(prometheus)
-          .map(address -> URI.create("http://" + address))
-          .orElseThrow(() ->
-              new IllegalStateException(
-                  prometheus.name()
-                      + ": the Prometheus pod is not ready.\n  fix: check the pod's events and log, and try again"));
-    } catch (IOException e) {
-      throw new IllegalStateException(prometheus.name() + ": " + e.getMessage(), e);
-    }
+    return read(exposed::prometheus);
   }
 
   /**
@@ -286,20 +254,7 @@ public final class KubernetesDeployment implements Deployment {
    * @see <a href="https://issues.apache.org/jira/browse/CURATOR-568">CURATOR-568</a>
    */
   public String zookeeperConnectFromOutside() {
-    return read(() -> findZooKeeper());
-  }
-
-  private String findZooKeeper() {
-    EntrancePlan exposedPort =
-        access.plan().workload(NodeRole.ZOOKEEPER).stream()
-            .flatMap(
-                servers -> access.plan().entrance(servers.party(), EntrancePlan.OUTSIDE).stream())
-            .findFirst()
-            .orElseThrow(() -> notExposed("ZooKeeper", "zookeeper(z -> z.expose(...))"));
-    String inside = zookeeperConnect();
-    int chroot = inside.indexOf('/');
-    return addresses(exposedPort).stream().map(Endpoint::toString).collect(Collectors.joining(","))
-        + (chroot < 0 ? "" : inside.substring(chroot));
+    return read(() -> exposed.zookeeper(this::zookeeperConnect));
   }
 
   /**
@@ -310,57 +265,7 @@ public final class KubernetesDeployment implements Deployment {
    * @throws IllegalStateException if JMX is not exposed, or no broker runs yet
    */
   public JMXServiceURL jmx(int broker) {
-    return read(() -> findJmx(broker));
-  }
-
-  private JMXServiceURL findJmx(int broker) {
-    EntrancePlan exposedPort =
-        access.plan().entrances().stream()
-            .filter(open -> open.name().equals(EntrancePlan.JMX))
-            .findFirst()
-            .orElseThrow(() -> notExposed("JMX", "kafka(k -> k.jmx(...))"));
-    List<Integer> ids = access.plan().brokerIds();
-    if (!ids.contains(broker)) {
-      throw new IllegalArgumentException(
-          context()
-              + "broker "
-              + broker
-              + " (expected: "
-              + ids.get(0)
-              + " to "
-              + ids.get(ids.size() - 1)
-              + ")");
-    }
-    try {
-      return new JMXServiceURL(
-          "service:jmx:rmi:///jndi/rmi://"
-              + addresses(exposedPort).get(ids.indexOf(broker))
-              + "/jmxrmi");
-    } catch (MalformedURLException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private List<Endpoint> addresses(EntrancePlan exposedPort) {
-    try {
-      return access.exposedPortAddresses(exposedPort);
-    } catch (IOException e) {
-      throw new IllegalStateException(
-          context() + exposedPort.name() + " of " + exposedPort.of() + ": " + e.getMessage(), e);
-    }
-  }
-
-  private IllegalStateException notExposed(String what, String words) {
-    return new IllegalStateException(
-        context()
-            + what
-            + " is not exposed.\n  fix: add "
-            + words
-            + " to the specification, and deploy again");
-  }
-
-  private String context() {
-    return "cluster " + access.plan().name() + ": ";
+    return read(() -> exposed.jmx(broker));
   }
 
   /** {@inheritDoc} The address is reachable from inside the Kubernetes cluster only. */

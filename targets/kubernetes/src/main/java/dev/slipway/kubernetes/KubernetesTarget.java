@@ -23,19 +23,15 @@ import dev.slipway.kubernetes.internal.advice.EnvironmentReader;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.ClusterRestart;
 import dev.slipway.kubernetes.internal.engine.ClusterUpdate;
-import dev.slipway.kubernetes.internal.engine.Maintenance;
 import dev.slipway.kubernetes.internal.engine.TopicDeletionReview;
 import dev.slipway.kubernetes.internal.engine.UpdateKey;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
-import dev.slipway.kubernetes.internal.observe.StateReader;
-import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
-import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -323,7 +319,7 @@ public final class KubernetesTarget
    */
   @Override
   public KubernetesDeployment deploy(ClusterSpec spec) {
-    return runDeployment(spec, Optional.empty());
+    return ClusterChanges.deploy(context(spec), spec, Optional.empty());
   }
 
   /**
@@ -335,45 +331,15 @@ public final class KubernetesTarget
    *     has changed since; nothing was changed
    */
   public KubernetesDeployment deployApproved(ClusterSpec spec, String approval) {
-    return runDeployment(spec, Optional.of(approval.strip()));
-  }
-
-  private KubernetesDeployment runDeployment(ClusterSpec spec, Optional<String> approval) {
-    TargetContext target = context(spec);
-    return ClusterCall.run(
-        target,
-        call ->
-            call.validating(() -> ClusterDeployer.validate(spec, target, approval))
-                .change(
-                    ClusterCall.Kind.REPLACEMENT,
-                    List.of(spec, approval),
-                    () ->
-                        new KubernetesDeployment(
-                            target, ClusterDeployer.deploy(spec, target, approval)),
-                    earlier -> new ClusterAttacher(target).attachIfCurrent(earlier.plan())));
+    return ClusterChanges.deploy(context(spec), spec, Optional.of(approval.strip()));
   }
 
   /**
-   * Applies a function to the stored specification of a cluster, and deploys the result. The
-   * function runs once, while the Lease is held. So callers in any number of processes take turns,
-   * and none loses the change of another. Kafka validates changed topics before anything is stored.
+   * {@inheritDoc}
    *
-   * <p>Topics and users that the function doesn't change stay as they are, with any changes by
-   * hand. After a retryable failure the result may be stored already, so the function should be
-   * idempotent. {@code docs/in-a-service.md} has the rules for risks and repeated calls.
-   *
-   * @param name the cluster's name
-   * @param namespace the namespace of its brokers
-   * @param change returns the new specification, such as by {@link ClusterSpec#editTopic}. An
-   *     exception that it throws ends the call without a change.
-   * @param acceptedRisks the risks that the change may have, among {@code DELETES_DATA}, {@code
-   *     IRREVERSIBLE} and {@code UNDOES_PATCH}. {@code WEAKENS_SECURITY} is needed only to end a
-   *     lock-out. Other risks are only reported.
-   * @return the changes that were made
-   * @throws ApplyException with the code {@code NOT_APPROVED} if the change has a risk that isn't
-   *     accepted, or as {@link #deploy} does
-   * @throws NotReadyException with the code {@code KAFKA_REFUSED} if Kafka refuses a topic, or as
-   *     {@link #deploy} does
+   * <p>The result is deployed, and the call can fail as {@link #deploy} does. The function runs
+   * while the Lease is held, so no caller in any process loses the change of another. After a
+   * retryable failure the result may be stored already.
    */
   @Override
   public Changes update(
@@ -381,7 +347,7 @@ public final class KubernetesTarget
       String namespace,
       UnaryOperator<ClusterSpec> change,
       Risk.Kind... acceptedRisks) {
-    return runUpdate(name, namespace, Optional.empty(), change, acceptedRisks);
+    return ClusterChanges.update(context(name, namespace), Optional.empty(), change, acceptedRisks);
   }
 
   @Override
@@ -391,30 +357,10 @@ public final class KubernetesTarget
       String key,
       UnaryOperator<ClusterSpec> change,
       Risk.Kind... acceptedRisks) {
-    return runUpdate(name, namespace, Optional.of(UpdateKey.of(key)), change, acceptedRisks);
+    Optional<UpdateKey> updateKey = Optional.of(UpdateKey.of(key));
+    return ClusterChanges.update(context(name, namespace), updateKey, change, acceptedRisks);
   }
 
-  private Changes runUpdate(
-      String name,
-      String namespace,
-      Optional<UpdateKey> key,
-      UnaryOperator<ClusterSpec> change,
-      Risk.Kind[] acceptedRisks) {
-    Set<Risk.Kind> accepted = Set.copyOf(List.of(acceptedRisks));
-    return ClusterCall.run(
-            context(name, namespace), call -> ClusterUpdate.update(call, key, change, accepted))
-        .toChanges();
-  }
-
-  /**
-   * Deletes topics with all their records, and removes them from the stored specification. Topics
-   * that don't exist are skipped. The call takes turns with others like {@link #update}.
-   *
-   * @param name the cluster's name
-   * @param namespace the namespace of its brokers
-   * @throws ApplyException if there is no such cluster, or a topic is an internal one; nothing was
-   *     changed
-   */
   @Override
   public void deleteTopics(String name, String namespace, Collection<String> topics) {
     Set<String> names = new TreeSet<>(topics);
@@ -461,13 +407,7 @@ public final class KubernetesTarget
    */
   @CheckReturnValue
   public ClusterSpec spec(String name, String namespace) {
-    return ClusterCall.read(
-        context(name, namespace),
-        target -> {
-          ClusterState state =
-              target.cluster().state(target.client()).orElseThrow(target.cluster()::notFound);
-          return LastStage.of(state, new StateReader(target).spec(state));
-        });
+    return ClusterCall.read(context(name, namespace), target -> new ClusterAttacher(target).spec());
   }
 
   /**
@@ -501,7 +441,7 @@ public final class KubernetesTarget
    * @throws NotReadyException if a node can't restart safely, or doesn't serve, in time
    */
   public Changes restart(String name, String namespace, String... nodes) {
-    return runRestart(name, namespace, Optional.empty(), nodes);
+    return ClusterChanges.restart(context(name, namespace), Optional.empty(), nodes);
   }
 
   /**
@@ -514,33 +454,15 @@ public final class KubernetesTarget
    *     since, or one of the pods was replaced; nothing was changed
    */
   public Changes restartApproved(String name, String namespace, String approval, String... nodes) {
-    return runRestart(name, namespace, Optional.of(approval.strip()), nodes);
-  }
-
-  private Changes runRestart(
-      String name, String namespace, Optional<String> approval, String[] nodes) {
-    Set<String> names = Set.copyOf(List.of(nodes));
-    TargetContext target = context(name, namespace);
-    return ClusterCall.run(
-            target,
-            call ->
-                call.reportedAs("Restart")
-                    .change(
-                        ClusterCall.Kind.RESTART,
-                        List.of(names, approval),
-                        () -> ClusterRestart.run(target, names, approval),
-                        Optional::of))
-        .toChanges();
+    return ClusterChanges.restart(context(name, namespace), Optional.of(approval.strip()), nodes);
   }
 
   /**
-   * Returns the status of a cluster, whichever process changes it. It takes at most eight requests
-   * to the API server, and no connection to a node. A node whose claim is being deleted isn't
-   * ready; to see that, the account must be allowed to list claims.
+   * {@inheritDoc}
    *
-   * @param name the cluster's name
-   * @param namespace the namespace of its brokers
-   * @throws ApplyException with the code {@code NOT_FOUND} if there is no such cluster
+   * <p>The call takes at most eight requests to the API server, and no connection to a node. A node
+   * whose claim is being deleted isn't ready; to see that, the account must be allowed to list
+   * claims.
    */
   @Override
   @CheckReturnValue
@@ -564,17 +486,7 @@ public final class KubernetesTarget
    * @throws NotReadyException if brokers don't accept a change in time
    */
   public Changes maintain(String name, String namespace) {
-    TargetContext target = context(name, namespace);
-    return ClusterCall.run(
-            target,
-            call ->
-                call.reportedAs("Maintain")
-                    .change(
-                        ClusterCall.Kind.MAINTENANCE,
-                        List.of(),
-                        () -> Maintenance.run(target),
-                        Optional::of))
-        .toChanges();
+    return ClusterChanges.maintain(context(name, namespace));
   }
 
   /**
@@ -661,7 +573,6 @@ public final class KubernetesTarget
         context(name, namespace), call -> new ClusterAttacher(call.target()).attach());
   }
 
-  /** Connects to a running cluster whose namespace has the same name as the cluster. */
   @Override
   public KubernetesDeployment attach(String name) {
     return attach(name, name);

@@ -24,7 +24,9 @@ class ChangesHtmlTest {
                     Step.Kind.RESTART,
                     "brokers",
                     List.of(
-                        new Changes.Change(Changes.Action.RESTART, "Pod shop-broker-0", MARKUP)))), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
+                        new Changes.Change(Changes.Action.RESTART, "Pod shop-broker-0", MARKUP)))),
+            new Summary(List.of(), 0, List.of(), "", List.of(), List.of()),
+            List.of());
     try (Browser browser = new Browser()) {
       browser.open(
           Files.writeString(folder.resolve("changes.html"), changes.toHtml()).toUri().toString());

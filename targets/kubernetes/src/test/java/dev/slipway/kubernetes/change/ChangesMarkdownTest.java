@@ -11,7 +11,8 @@ class ChangesMarkdownTest {
         List.of(
             new Step(
                 Step.Kind.OBJECTS, "", List.of(new Changes.Change(action, "Service a/b", "why")))),
-        new Summary(List.of(option), 0, List.of(), "0a1b", List.of(), List.of()), List.of());
+        new Summary(List.of(option), 0, List.of(), "0a1b", List.of(), List.of()),
+        List.of());
   }
 
   @Test
@@ -34,7 +35,13 @@ class ChangesMarkdownTest {
   void tellsIncompleteComparisonFromEmptyOne() {
     Summary incomplete = new Summary(List.of(), 0, List.of(), "0a1b", List.of("topics"), List.of());
 
-    assertThat(new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of()).toMarkdown()).startsWith("### Nothing to change");
+    assertThat(
+            new Changes(
+                    List.of(),
+                    new Summary(List.of(), 0, List.of(), "", List.of(), List.of()),
+                    List.of())
+                .toMarkdown())
+        .startsWith("### Nothing to change");
     assertThat(new Changes(List.of(), incomplete, List.of()).toMarkdown())
         .startsWith("### The comparison is incomplete");
   }

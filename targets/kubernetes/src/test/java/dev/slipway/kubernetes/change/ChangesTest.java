@@ -12,7 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
-  private static final Summary NO_SUMMARY = new Summary(List.of(), 0, List.of(), "", List.of(), List.of());
+  private static final Summary NO_SUMMARY =
+      new Summary(List.of(), 0, List.of(), "", List.of(), List.of());
 
   private static final Change PATCH =
       new Change(Action.PATCH, "StatefulSet a/b", "its manifest has changed");
@@ -27,7 +28,9 @@ class ChangesTest {
             List.of(
                 new Step(Kind.CROSS, "istio", List.of()),
                 new Step(Kind.WORKLOADS, "", List.of(PATCH)),
-                new Step(Kind.RESTART, "brokers, the controller last", List.of(RESTART))), NO_SUMMARY, List.of());
+                new Step(Kind.RESTART, "brokers, the controller last", List.of(RESTART))),
+            NO_SUMMARY,
+            List.of());
 
     assertThat(changes.explain())
         .isEqualTo(
@@ -72,8 +75,9 @@ class ChangesTest {
                 new Step(
                     Kind.OPERATOR,
                     "",
-                    List.of(
-                        PATCH, new Change(Action.REFUSE, "Service a/b", "its port is taken")))), NO_SUMMARY, List.of());
+                    List.of(PATCH, new Change(Action.REFUSE, "Service a/b", "its port is taken")))),
+            NO_SUMMARY,
+            List.of());
 
     assertThat(changes.toString())
         .startsWith("A deployment would be refused\n  ! Service a/b: its port is taken\n")
@@ -95,7 +99,10 @@ class ChangesTest {
                 List.of("labels.mode ambient → none"),
                 1,
                 List.of(new Risk(Risk.Kind.DELETES_DATA, "a: b")),
-                "", List.of(), List.of()), List.of());
+                "",
+                List.of(),
+                List.of()),
+            List.of());
 
     assertThat(changes)
         .hasToString(

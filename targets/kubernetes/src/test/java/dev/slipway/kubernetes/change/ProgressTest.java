@@ -12,7 +12,16 @@ class ProgressTest {
     assertThat(event(54, "orders", Progress.Severity.INFO)).hasToString("0:54 orders: text");
     assertThat(event(3_723, "prod", Progress.Severity.WARNING))
         .hasToString("1:02:03 prod/orders: warning: text");
-    assertThat(new Progress("await", "text", Duration.ofMinutes(12), "", "", Optional.empty(), Progress.Severity.INFO)).hasToString("12:00 text");
+    assertThat(
+            new Progress(
+                "await",
+                "text",
+                Duration.ofMinutes(12),
+                "",
+                "",
+                Optional.empty(),
+                Progress.Severity.INFO))
+        .hasToString("12:00 text");
   }
 
   private static Progress event(int seconds, String namespace, Progress.Severity severity) {

@@ -129,7 +129,8 @@ class MetadataDifferencesTest {
           new MetadataStores(
               kafka.plan(),
               access(kafka, new Endpoint("127.0.0.1", silent.getLocalPort())),
-              TimeLimit.in(Duration.ZERO), false);
+              TimeLimit.in(Duration.ZERO),
+              false);
       assertThatThrownBy(unreachable::copyToZooKeeper)
           .hasMessageContainingAll(" does not respond: ", "discardMetadataDifferences()");
 

@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.kubernetes.change.Summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.ClusterPlan;
@@ -8,6 +7,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Summary;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,12 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the invariant of announced writes compares verb and object. */
 class AnnouncementsTest {
-  private static final Summary NO_SUMMARY = new Summary(List.of(), 0, List.of(), "", List.of(), List.of());
+  private static final Summary NO_SUMMARY =
+      new Summary(List.of(), 0, List.of(), "", List.of(), List.of());
 
   private static boolean accepts(Set<String> deleted, List<Change> changes, Write write) {
     List<Step> steps =
         changes.isEmpty() ? List.of() : List.of(new Step(Step.Kind.SETTINGS, "", changes));
-    return new Announcements(new Changes(steps, NO_SUMMARY, List.of()), deleted, Map.of(), List.of())
+    return new Announcements(
+            new Changes(steps, NO_SUMMARY, List.of()), deleted, Map.of(), List.of())
         .unannounced(List.of(write), Map.of())
         .isEmpty();
   }
@@ -76,7 +78,11 @@ class AnnouncementsTest {
   })
   void needsSameVerbAndNodesInStagedChange(ArgumentsAccessor row) {
     Change change = new Change(row.get(1, Action.class), row.getString(2), "");
-    Changes diff = new Changes(List.of(new Step(row.get(0, Step.Kind.class), "", List.of(change))), NO_SUMMARY, List.of());
+    Changes diff =
+        new Changes(
+            List.of(new Step(row.get(0, Step.Kind.class), "", List.of(change))),
+            NO_SUMMARY,
+            List.of());
     Write write = new Write(row.getString(3), row.getString(4), row.getString(5), "");
 
     assertThat(

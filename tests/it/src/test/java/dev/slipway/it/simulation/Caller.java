@@ -1,11 +1,11 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -176,7 +176,8 @@ final class Caller {
         topics,
         () -> {
           through.deleteTopics(Layout.CLUSTER, simulation.namespace, topics);
-          return new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
+          return new Changes(
+              List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
         });
   }
 

@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.kubernetes.change.Summary;
 import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.core.model.ClusterSpec;
@@ -9,6 +8,7 @@ import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.dsl.VariedSentence;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -135,7 +135,8 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
         && new StateReader(TargetContext.of(options))
             .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .isPresent()) {
-      return new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
+      return new Changes(
+          List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
     }
     return begun
         .map(state -> Takeover.of(options, state))

@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.kubernetes.change.Summary;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
@@ -19,6 +18,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Summary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,7 +133,11 @@ enum Pair {
                 caller ->
                     attach(caller, simulation)
                         .map(KubernetesDeployment::deletion)
-                        .orElseGet(() -> new Changes(List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of())),
+                        .orElseGet(() ->
+                            new Changes(
+                                List.of(),
+                                new Summary(List.of(), 0, List.of(), "", List.of(), List.of()),
+                                List.of())),
                 caller -> attach(caller, simulation).ifPresent(KubernetesDeployment::delete)))
         : Optional.empty();
   }

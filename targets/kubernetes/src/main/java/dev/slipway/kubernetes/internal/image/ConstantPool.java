@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads and replaces the texts of a class file, which include the names of the classes that it uses.
+ * Reads and replaces the texts of a class file, which include the names of the classes that it
+ * uses.
  *
  * @see <a href="https://docs.oracle.com/javase/specs/jvms/se17/html/jvms-4.html#jvms-4.4">The
  *     constant pool</a>

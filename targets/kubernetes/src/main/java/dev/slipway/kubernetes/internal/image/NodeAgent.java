@@ -21,8 +21,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The jar with the classes of {@code slipway-kubernetes-agent}, and the options that load it. It is among
- * the configuration files, so that the official image needs no change.
+ * The jar with the classes of {@code slipway-kubernetes-agent}, and the options that load it. It is
+ * among the configuration files, so that the official image needs no change.
  */
 public final class NodeAgent {
   /** The name of the jar. */
@@ -163,7 +163,9 @@ public final class NodeAgent {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  /** Returns the classes in a fixed order, since other bytes of the jar are a change of a cluster. */
+  /**
+   * Returns the classes in a fixed order, since other bytes of the jar are a change of a cluster.
+   */
   static List<String> classes(List<String> handlers) throws IOException {
     return Stream.of(
             AgentClasses.neededBy(List.of(AGENT, JSON_LAYOUT)).stream(),

@@ -25,7 +25,9 @@ class RetryLoopTest {
 
   @Test
   void retriesTransientErrors() {
-    failures.add(new ApplyException(FailureCode.API_SERVER_ERROR, "apply Service s: busy", apiError("busy", 503)));
+    failures.add(
+        new ApplyException(
+            FailureCode.API_SERVER_ERROR, "apply Service s: busy", apiError("busy", 503)));
 
     assertThat(runWithin(Duration.ofSeconds(20))).isEqualTo("done");
     assertThat(messages)
@@ -34,7 +36,10 @@ class RetryLoopTest {
 
   @Test
   void retriesAllocatedNodePort() {
-    failures.add(new ApplyException(FailureCode.API_SERVER_ERROR, "apply Service s: 30000: provided port is already allocated"));
+    failures.add(
+        new ApplyException(
+            FailureCode.API_SERVER_ERROR,
+            "apply Service s: 30000: provided port is already allocated"));
 
     assertThat(runWithin(Duration.ofSeconds(20))).isEqualTo("done");
   }

@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.review;
 
-import dev.slipway.kubernetes.change.Summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.Delta;
@@ -18,6 +17,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
@@ -147,7 +147,9 @@ class FullListsTest {
         new Changes(
             List.of(
                 new Step(
-                    Step.Kind.SECURITY, "", each(name -> new Change(Action.PATCH, name, "why")))), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of()));
+                    Step.Kind.SECURITY, "", each(name -> new Change(Action.PATCH, name, "why")))),
+            new Summary(List.of(), 0, List.of(), "", List.of(), List.of()),
+            List.of()));
   }
 
   @Test
