@@ -1,5 +1,6 @@
 package dev.slipway.core.plan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.ServiceAccount;
 import java.util.Collections;
@@ -17,10 +18,10 @@ import java.util.Set;
  * @param clientService the name of the Service to which clients inside the cluster connect first
  * @param identity the ServiceAccount of the pods
  * @param uid the user id of the processes
- * @param asked the specification of the nodes. On Kubernetes, it has the default volumes in place
- *     of unspecified storage.
+ * @param spec the specification of the nodes. On Kubernetes, it has the default volumes in place of
+ *     unspecified storage.
  * @param nodes the nodes, by ordinal
- * @param fewest the number of nodes that must run before any of them can serve requests
+ * @param minAvailable the number of nodes that must run before any of them can serve requests
  * @param ports the ports of each node
  * @param image the container image
  */
@@ -30,9 +31,9 @@ public record WorkloadPlan(
     String clientService,
     ServiceAccount identity,
     int uid,
-    NodeSpec asked,
+    @JsonProperty("asked") NodeSpec spec,
     List<NodePlan> nodes,
-    int fewest,
+    @JsonProperty("fewest") int minAvailable,
     List<PortPlan> ports,
     String image) {
   /** Copies the collections. */
@@ -57,25 +58,12 @@ public record WorkloadPlan(
 
   /** Returns the name of the headless Service, in which the pods have their DNS names. */
   public String headlessService() {
-    return asked.layout().headlessService().orElse(name);
+    return spec.layout().headlessService().orElse(name);
   }
 
   /** Returns the number of nodes. */
   public int replicas() {
     return nodes.size();
-  }
-
-  /** Returns the specification of the nodes. This is an alias of {@link #asked()}. */
-  public NodeSpec spec() {
-    return asked;
-  }
-
-  /**
-   * Returns the number of nodes that must run before any of them can serve requests. This is an
-   * alias of {@link #fewest()}.
-   */
-  public int minAvailable() {
-    return fewest;
   }
 
   /** Returns the port with the given name, if there is one. */

@@ -170,7 +170,7 @@ final class StatusView {
   String masked(String text) {
     return Stream.concat(Stream.of(opened), Stream.ofNullable(last).map(ClusterStatus::plan))
         .flatMap(plan -> plan.workloads().stream())
-        .map(WorkloadPlan::asked)
+        .map(WorkloadPlan::spec)
         .flatMap(nodes ->
             Stream.concat(
                 nodes.settings().entrySet().stream(),

@@ -157,7 +157,7 @@ final class JvmMemory {
       return Optional.empty();
     }
     return plan.workload(role)
-        .flatMap(workload -> workload.asked().resources().heap())
+        .flatMap(workload -> workload.spec().resources().heap())
         .map(DataSize::bytes);
   }
 }

@@ -47,7 +47,7 @@ class NodeStorageTest {
 
     assertThat(plan.spec()).isEqualTo(UNSPECIFIED);
     assertThat(plan.workloads())
-        .extracting(nodes -> nodes.asked().storage())
+        .extracting(nodes -> nodes.spec().storage())
         .containsExactly(persistent("2Gi"), persistent("8Gi"));
     assertThat(plan.warnings()).isEmpty();
   }

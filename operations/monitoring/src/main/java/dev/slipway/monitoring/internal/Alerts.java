@@ -142,7 +142,7 @@ final class Alerts {
                 + keepers.replicas()
                 + (zookeeper ? " ZooKeeper servers" : " controllers")
                 + " respond",
-            "The quorum is lost if fewer than " + keepers.fewest() + " are left."));
+            "The quorum is lost if fewer than " + keepers.minAvailable() + " are left."));
   }
 
   /**
@@ -155,7 +155,7 @@ final class Alerts {
 
   private void addDiskAlerts(List<Alert> alerts) {
     WorkloadPlan brokers = plan.workload(NodeRole.BROKER).orElseThrow();
-    if (brokers.asked().storage() instanceof StorageSpec.Persistent volume) {
+    if (brokers.spec().storage() instanceof StorageSpec.Persistent volume) {
       alerts.add(
           new Alert(
               "KafkaDiskNearlyFull",

@@ -72,7 +72,7 @@ final class PrometheusOperatorObjects {
     endpoint.put("port", MonitoringPlan.PORT);
     List<Map<String, Object>> relabelings = new ArrayList<>(List.of(cluster));
     if (context.plan().workloads().stream()
-        .anyMatch(nodes -> !nodes.asked().layout().selectorLabels().isEmpty())) {
+        .anyMatch(nodes -> !nodes.spec().layout().selectorLabels().isEmpty())) {
       // The label of the component may have any value then, but containers are named after their
       // role.
       relabelings.add(

@@ -110,7 +110,7 @@ final class SpecPatches {
   private Set<String> variablesOf(String workload) {
     return plan.workloads().stream()
         .filter(nodes -> nodes.name().equals(workload))
-        .flatMap(nodes -> nodes.asked().pod().environment().keySet().stream())
+        .flatMap(nodes -> nodes.spec().pod().environment().keySet().stream())
         .collect(Collectors.toSet());
   }
 

@@ -32,7 +32,7 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
   /** Returns the labels of an object that belongs to the nodes of one kind. */
   public Map<String, String> labels(NodeRole role) {
     Map<String, String> labels = labels(program(role), role.word(), plan.versionOf(workload(role)));
-    labels.putAll(workload(role).asked().layout().selectorLabels());
+    labels.putAll(workload(role).spec().layout().selectorLabels());
     return labels;
   }
 

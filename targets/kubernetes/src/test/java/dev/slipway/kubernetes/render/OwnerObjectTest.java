@@ -178,10 +178,10 @@ class OwnerObjectTest {
     ClusterPlan read = OwnerObject.plan(owner, spec, JSON, SecretSource.none()).orElseThrow();
 
     assertThat(read.workloads())
-        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("asked", "nodes")
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("spec", "nodes")
         .isEqualTo(plan.workloads());
     assertThat(read.workloads())
-        .allSatisfy(workload -> assertThat(workload.asked()).isIn(requestedSpecs(spec)));
+        .allSatisfy(workload -> assertThat(workload.spec()).isIn(requestedSpecs(spec)));
     assertThat(read.nodes()).extracting(NodePlan::name).isEqualTo(names(plan));
     assertThat(read.listeners()).isEqualTo(plan.listeners());
     assertThat(read.traffic()).isEqualTo(plan.traffic());

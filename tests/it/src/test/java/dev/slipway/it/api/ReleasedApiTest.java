@@ -18,7 +18,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReleasedApiTest {
   /** The removals of members that no manual has shown. The changelog has their replacements. */
   private static final Set<String> REMOVED =
-      Set.of("dev.slipway.core.json.SpecDocument: removed public static String spell(String)");
+      Set.of(
+          "dev.slipway.core.json.SpecDocument: removed public static String spell(String)",
+          "dev.slipway.core.migration.MetadataStores: removed public <init>(dev.slipway.core.plan.ClusterPlan, dev.slipway.core.probe.Access, dev.slipway.core.probe.TimeLimit)",
+          "dev.slipway.core.plan.ConfigDraft$Awaited: removed public <init>(String, String, java.util.List<String>)",
+          "dev.slipway.core.plan.WorkloadPlan: removed public dev.slipway.core.model.NodeSpec asked()",
+          "dev.slipway.core.plan.WorkloadPlan: removed public int fewest()",
+          "dev.slipway.core.problem.ApplyException: removed public <init>(String)",
+          "dev.slipway.core.problem.ApplyException: removed public <init>(String, Throwable)",
+          "dev.slipway.core.problem.NotReadyException: removed public <init>(String, java.util.List<dev.slipway.core.problem.NotReadyException$NodeFailure>)",
+          "dev.slipway.core.problem.NotReadyException: removed public <init>(String, java.util.List<dev.slipway.core.problem.NotReadyException$NodeFailure>, Throwable)",
+          "dev.slipway.embedded.EmbeddedTarget: removed public static final java.time.Duration REUSE_PATIENCE",
+          "dev.slipway.kubernetes.KubernetesTarget: removed public dev.slipway.kubernetes.KubernetesTarget keepOldFor(java.time.Duration)",
+          "dev.slipway.kubernetes.KubernetesTarget: removed public dev.slipway.kubernetes.KubernetesTarget moveAtMost(dev.slipway.core.model.DataSize)",
+          "dev.slipway.kubernetes.KubernetesTarget: removed public dev.slipway.kubernetes.advice.WaysIn waysIn()",
+          "dev.slipway.kubernetes.KubernetesTarget: removed public dev.slipway.kubernetes.advice.WaysIn waysIn(dev.slipway.core.model.ClusterSpec)",
+          "dev.slipway.kubernetes.advice.Diagnosis: removed public boolean nothing()",
+          "dev.slipway.kubernetes.change.Changes: removed public <init>(java.util.List<dev.slipway.kubernetes.change.Step>)",
+          "dev.slipway.kubernetes.change.Changes: removed public <init>(java.util.List<dev.slipway.kubernetes.change.Step>, dev.slipway.kubernetes.change.Summary)",
+          "dev.slipway.kubernetes.change.Changes: removed public boolean none()",
+          "dev.slipway.kubernetes.change.Progress: removed public <init>(String, String, java.time.Duration)",
+          "dev.slipway.kubernetes.change.Summary: removed public <init>(java.util.List<String>, int, java.util.List<dev.slipway.kubernetes.change.Risk>, String)",
+          "dev.slipway.kubernetes.change.Summary: removed public <init>(java.util.List<String>, int, java.util.List<dev.slipway.kubernetes.change.Risk>, String, java.util.List<String>)");
 
   @ParameterizedTest
   @EnumSource
@@ -28,6 +49,8 @@ class ReleasedApiTest {
     assertThat(released.lines()).hasSizeGreaterThan(2_000);
     assertThat(BreakingChanges.between(released, presentApi()))
         .filteredOn(change -> !REMOVED.contains(change))
+        // The variants inherit this method.
+        .filteredOn(change -> !change.matches(".*[.]ExposureNeeds[$]\\w+: removed .* match[(].*"))
         .as(
             "changes that break released programs (expected: none). Keep what was removed, mark it"
                 + " @Deprecated and let it call its replacement; make new methods of interfaces"

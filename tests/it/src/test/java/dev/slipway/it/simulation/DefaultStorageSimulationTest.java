@@ -57,7 +57,7 @@ class DefaultStorageSimulationTest {
     try (KubernetesDeployment kafka = target.attach(Layout.CLUSTER, simulation.namespace)) {
       assertThat(kafka.plan().spec()).isEqualTo(unnamed);
       assertThat(kafka.plan().workloads())
-          .extracting(nodes -> nodes.asked().storage())
+          .extracting(nodes -> nodes.spec().storage())
           .containsExactly(persistent("2Gi"), persistent("8Gi"));
     }
   }

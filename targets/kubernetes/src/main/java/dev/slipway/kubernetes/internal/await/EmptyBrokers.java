@@ -122,7 +122,7 @@ public record EmptyBrokers(
   }
 
   private boolean othersCanServe() {
-    return others().count() >= access.plan().workload(NodeRole.BROKER).orElseThrow().fewest();
+    return others().count() >= access.plan().workload(NodeRole.BROKER).orElseThrow().minAvailable();
   }
 
   private List<PartitionReplicas> partitions() {

@@ -55,7 +55,7 @@ final class EmptyControllers {
   private static Optional<Loss> of(
       WorkloadPlan controllers, Predicate<String> waits, Function<String, List<String>> log) {
     int all = controllers.replicas();
-    int majority = controllers.fewest();
+    int majority = controllers.minAvailable();
     List<NodePlan> waiting =
         controllers.nodes().stream().filter(node -> waits.test(node.name())).toList();
     if (all - waiting.size() >= majority) {

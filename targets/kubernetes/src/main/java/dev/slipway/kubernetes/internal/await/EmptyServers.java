@@ -44,7 +44,7 @@ final class EmptyServers {
       Function<String, List<String>> log) {
     List<NodePlan> waiting =
         servers.nodes().stream().filter(server -> waits.test(server.name())).toList();
-    int maxUnavailable = servers.replicas() - servers.fewest();
+    int maxUnavailable = servers.replicas() - servers.minAvailable();
     if (waiting.size() <= maxUnavailable) {
       return Optional.empty();
     }
@@ -72,7 +72,7 @@ final class EmptyServers {
 
   private static Loss lossOfAll(ClusterPlan plan, List<String> empty) {
     boolean keepsRecords =
-        plan.workload(NodeRole.BROKER).orElseThrow().asked().storage()
+        plan.workload(NodeRole.BROKER).orElseThrow().spec().storage()
             instanceof StorageSpec.Persistent;
     return new Loss(
         empty,
@@ -102,7 +102,7 @@ final class EmptyServers {
    */
   static String exempt(WorkloadPlan servers, List<String> empty, int others) {
     return empty.stream()
-        .limit(servers.fewest() - others)
+        .limit(servers.minAvailable() - others)
         .map(pod ->
             "kubectl exec -n %s %s -- bash -c '%s'"
                 .formatted(

@@ -41,7 +41,7 @@ final class LostVolumes {
   static List<Loss> of(ClusterPlan plan, Collection<PersistentVolumeClaim> claims) {
     LostVolumes lost = new LostVolumes(plan, claims);
     return plan.workloads().stream()
-        .filter(workload -> workload.asked().storage() instanceof StorageSpec.Persistent)
+        .filter(workload -> workload.spec().storage() instanceof StorageSpec.Persistent)
         .filter(workload -> !lost.nodes(workload).isEmpty())
         .map(lost::loss)
         .toList();
@@ -87,7 +87,7 @@ final class LostVolumes {
     if (workload.role() == NodeRole.ZOOKEEPER && left == 0) {
       return new Loss(gone, "brokers refuse the data of another ZooKeeper", FROM_BACKUP);
     }
-    if (workload.role() == NodeRole.ZOOKEEPER && left < workload.fewest()) {
+    if (workload.role() == NodeRole.ZOOKEEPER && left < workload.minAvailable()) {
       return new Loss(
           gone,
           "no topics are created and no leaders elected until these ZooKeeper servers are back; records are still"

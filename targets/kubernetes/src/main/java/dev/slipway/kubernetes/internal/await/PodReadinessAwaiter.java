@@ -101,7 +101,8 @@ public final class PodReadinessAwaiter {
         && kraft.canChange()
         && !kraft.awaitsMembers()
         && Optional.ofNullable(pods.get(name)).filter(PodHealth::runs).isPresent()
-        && nodes.nodes().stream().filter(node -> serves(node.name())).count() >= nodes.fewest()
+        && nodes.nodes().stream().filter(node -> serves(node.name())).count()
+            >= nodes.minAvailable()
         && PodNames.nodes(plan, NodeRole.BROKER).stream().noneMatch(this::serves);
   }
 

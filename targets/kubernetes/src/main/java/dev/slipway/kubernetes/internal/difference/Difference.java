@@ -194,7 +194,7 @@ public record Difference(
     return plan.workloads().stream()
         .allMatch(nodes ->
             nodes.nodes().stream().filter(node -> isReady.test(node.name())).count()
-                >= nodes.fewest());
+                >= nodes.minAvailable());
   }
 
   /** Checks whether the cluster has pods or claims. */

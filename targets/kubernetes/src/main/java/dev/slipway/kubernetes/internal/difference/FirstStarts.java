@@ -53,7 +53,7 @@ public final class FirstStarts {
                     .all(PersistentVolumeClaim.class)
                     .anyMatch(claim -> PodNames.isClaimOf(claim.getMetadata().getName(), node)))
             .collect(Collectors.toSet());
-    return Optional.of(kept).filter(names -> names.size() >= nodes.fewest());
+    return Optional.of(kept).filter(names -> names.size() >= nodes.minAvailable());
   }
 
   /** Checks whether no pod may start without data, as after the first complete deployment. */

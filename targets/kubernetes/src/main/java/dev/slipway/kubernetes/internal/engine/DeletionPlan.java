@@ -252,7 +252,7 @@ record DeletionPlan(
   boolean keepsServedRecords() {
     WorkloadPlan brokers = plan.workload(NodeRole.BROKER).orElseThrow();
     return !volumes
-        && brokers.asked().storage() instanceof StorageSpec.Persistent
+        && brokers.spec().storage() instanceof StorageSpec.Persistent
         && hasQuorum()
         && pods(brokers).stream().anyMatch(PodHealth::isReady);
   }
@@ -262,8 +262,8 @@ record DeletionPlan(
     return plan.workloads().stream()
         .filter(
             nodes -> nodes.role() != NodeRole.BROKER || nodes.roles().contains(NodeRole.CONTROLLER))
-        .allMatch(
-            nodes -> pods(nodes).stream().filter(PodHealth::isReady).count() >= nodes.fewest());
+        .allMatch(nodes ->
+            pods(nodes).stream().filter(PodHealth::isReady).count() >= nodes.minAvailable());
   }
 
   List<Pod> pods(WorkloadPlan workload) {
@@ -283,7 +283,7 @@ record DeletionPlan(
     if (workload.role() != NodeRole.BROKER || (hasQuorum() && !losesQuorum)) {
       return OptionalLong.empty();
     }
-    boolean keepsLogs = !volumes && workload.asked().storage() instanceof StorageSpec.Persistent;
+    boolean keepsLogs = !volumes && workload.spec().storage() instanceof StorageSpec.Persistent;
     return OptionalLong.of(hasQuorum() && keepsLogs ? GRACE_OF_COMBINED_NODES : 1);
   }
 

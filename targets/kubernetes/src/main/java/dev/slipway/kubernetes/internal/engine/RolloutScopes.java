@@ -78,7 +78,7 @@ final class RolloutScopes {
     WorkloadPlan quorum = plan.workloads().get(0);
     return !(plan.spec().quorum() instanceof ExistingZooKeeper)
         && quorum.replicas() == 1
-        && quorum.asked().storage() instanceof StorageSpec.Ephemeral;
+        && quorum.spec().storage() instanceof StorageSpec.Ephemeral;
   }
 
   /** Returns the principals and the entities of quotas for which the shared options differ. */

@@ -26,7 +26,7 @@ public final class DataGuard {
 
   /** Checks whether the nodes have the guard. */
   public static boolean appliesTo(WorkloadPlan nodes) {
-    return nodes.asked().layout().adopted();
+    return nodes.spec().layout().adopted();
   }
 
   /**

@@ -44,7 +44,7 @@ public final class DataValidation {
             nodes.role() == NodeRole.ZOOKEEPER
                 || (isDynamic
                     && nodes.roles().contains(NodeRole.CONTROLLER)
-                    && nodes.asked().storage() instanceof StorageSpec.Persistent))
+                    && nodes.spec().storage() instanceof StorageSpec.Persistent))
         .toList();
   }
 

@@ -70,7 +70,7 @@ public final class DynamicConfigParts {
     this.controllersWithoutVolumes =
         plan.workloads().stream()
             .filter(workload -> workload.role() == NodeRole.CONTROLLER)
-            .filter(workload -> workload.asked().storage() instanceof StorageSpec.Ephemeral)
+            .filter(workload -> workload.spec().storage() instanceof StorageSpec.Ephemeral)
             .map(workload -> workload.name() + "-")
             .toList();
     this.ofStart =

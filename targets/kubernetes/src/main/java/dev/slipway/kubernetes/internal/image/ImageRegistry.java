@@ -26,7 +26,7 @@ public final class ImageRegistry {
 
   /** Returns the image of nodes. One that the user has specified stays as it is. */
   public static String of(WorkloadPlan nodes, ClusterSpec spec) {
-    VersionedSpec options = nodes.asked() instanceof VersionedSpec own ? own : spec.kafka();
+    VersionedSpec options = nodes.spec() instanceof VersionedSpec own ? own : spec.kafka();
     return options.image().orElseGet(() -> qualified(nodes.image()));
   }
 

@@ -40,22 +40,22 @@ public record Workload(ClusterPlan cluster, WorkloadPlan plan, WorkloadContribut
 
   /** Returns the CPU, memory and heap of each node. */
   public ResourcesSpec resources() {
-    return plan.asked().resources();
+    return plan.spec().resources();
   }
 
   /** Returns the storage for the data of each node. */
   public StorageSpec storage() {
-    return plan.asked().storage();
+    return plan.spec().storage();
   }
 
   /** Returns the constraints for the Kubernetes nodes that run the pods. */
   public PlacementSpec placement() {
-    return plan.asked().placement();
+    return plan.spec().placement();
   }
 
   /** Returns the user's labels, annotations, variables and other settings of the pods. */
   public PodSpec pod() {
-    return plan.asked().pod();
+    return plan.spec().pod();
   }
 
   public NodeRole role() {

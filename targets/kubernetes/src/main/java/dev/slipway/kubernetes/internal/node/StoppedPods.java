@@ -161,9 +161,9 @@ final class StoppedPods {
       String pod, WorkloadPlan workload, KubernetesWriter writer, ProgressTracker tracker) {
     // ZooKeeper servers without volumes lose their data with their pods.
     boolean losesData =
-        role == NodeRole.ZOOKEEPER && workload.asked().storage() instanceof StorageSpec.Ephemeral;
+        role == NodeRole.ZOOKEEPER && workload.spec().storage() instanceof StorageSpec.Ephemeral;
     int all = workload.replicas();
-    int minRunning = workload.fewest();
+    int minRunning = workload.minAvailable();
     ExemptNodes exempt = new ExemptNodes(writer, workload);
     boolean needed = losesData && away.contains(pod) && all - away.size() < minRunning;
     if (needed) {

@@ -141,7 +141,7 @@ public final class RetainedVolumeCheck {
           "deploy the former specification");
     }
     long kept = kept(rendered, observed, quorum.role());
-    if (quorum.role() == NodeRole.ZOOKEEPER && kept > 0 && kept < quorum.fewest()) {
+    if (quorum.role() == NodeRole.ZOOKEEPER && kept > 0 && kept < quorum.minAvailable()) {
       throw lost(
           rendered,
           observed,
@@ -160,7 +160,7 @@ public final class RetainedVolumeCheck {
           "no volume of ZooKeeper. Brokers can't use their data with an empty ZooKeeper",
           "attach ZooKeeper's volumes again" + NO_COPY);
     }
-    if (quorum.roles().contains(NodeRole.CONTROLLER) && kept < quorum.fewest()) {
+    if (quorum.roles().contains(NodeRole.CONTROLLER) && kept < quorum.minAvailable()) {
       throw lost(
           rendered,
           observed,
@@ -175,7 +175,7 @@ public final class RetainedVolumeCheck {
 
   private static String tooFew(long kept, WorkloadPlan quorum, String nodes, String why) {
     return "only volumes of %d of %d %s. At least %d must have a volume, %s"
-        .formatted(kept, quorum.replicas(), nodes, quorum.fewest(), why);
+        .formatted(kept, quorum.replicas(), nodes, quorum.minAvailable(), why);
   }
 
   /**

@@ -32,7 +32,7 @@ record RestartRules(WorkloadPlan workload, Predicate<String> serves, Predicate<S
 
   /** Checks whether a restart would lose data of a node that may recover without one. */
   boolean mayBeNeeded(NodePlan node) {
-    return workload.asked().storage() instanceof StorageSpec.Ephemeral
+    return workload.spec().storage() instanceof StorageSpec.Ephemeral
         && mayRecover.test(node.name());
   }
 
@@ -52,7 +52,7 @@ record RestartRules(WorkloadPlan workload, Predicate<String> serves, Predicate<S
 
   /** Checks whether enough nodes serve for the workload to be available. */
   boolean canServe() {
-    return serving() >= workload.fewest();
+    return serving() >= workload.minAvailable();
   }
 
   private long serving() {

@@ -77,7 +77,7 @@ public final class StepRisks {
   }
 
   private static List<ChangeRisk> ofStop(WorkloadPlan nodes, ChangeStep step) {
-    boolean hasVolumes = nodes.asked().storage() instanceof StorageSpec.Persistent;
+    boolean hasVolumes = nodes.spec().storage() instanceof StorageSpec.Persistent;
     List<RiskCode> codes = new ArrayList<>();
     if (nodes.role() == NodeRole.BROKER) {
       codes.add(RiskCode.STOPPED_BROKERS);

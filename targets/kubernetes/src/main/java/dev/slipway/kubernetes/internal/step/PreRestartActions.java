@@ -84,7 +84,7 @@ record PreRestartActions(
     if (workload.roles().contains(NodeRole.CONTROLLER) && areControllersMissing()) {
       controllers.updateMembers(access, requests, tracker);
     }
-    boolean withoutVolumes = workload.asked().storage() instanceof StorageSpec.Ephemeral;
+    boolean withoutVolumes = workload.spec().storage() instanceof StorageSpec.Ephemeral;
     if (workload.role() == NodeRole.BROKER && workload.replicas() > 1) {
       prepare(admin -> copy(admin, withoutVolumes));
     } else if (workload.role() == NodeRole.BROKER && !withoutVolumes) {

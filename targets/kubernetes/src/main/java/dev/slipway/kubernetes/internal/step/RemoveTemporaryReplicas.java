@@ -64,7 +64,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
 
   private static boolean restartsBrokersWithoutVolumes(ClusterInspection cluster) {
     WorkloadPlan brokers = cluster.plan().workload(NodeRole.BROKER).orElseThrow();
-    if (brokers.replicas() == 1 || !(brokers.asked().storage() instanceof StorageSpec.Ephemeral)) {
+    if (brokers.replicas() == 1 || !(brokers.spec().storage() instanceof StorageSpec.Ephemeral)) {
       return false;
     }
     RestartLosses restarts =

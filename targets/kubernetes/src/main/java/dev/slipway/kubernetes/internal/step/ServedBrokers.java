@@ -23,7 +23,7 @@ final class ServedBrokers {
   static Optional<WorkloadPlan> brokers(ClusterPlan plan) {
     return plan.workload(NodeRole.BROKER)
         .filter(nodes ->
-            nodes.replicas() > 1 && nodes.asked().storage() instanceof StorageSpec.Persistent);
+            nodes.replicas() > 1 && nodes.spec().storage() instanceof StorageSpec.Persistent);
   }
 
   static boolean areRecorded(Difference difference) {
@@ -57,7 +57,7 @@ final class ServedBrokers {
     // Volumes outlive the file if the cluster is deleted. The others must be able to serve.
     if (names.isEmpty()
         && brokers(plan)
-            .filter(nodes -> all.size() - withoutVolume.size() >= nodes.fewest())
+            .filter(nodes -> all.size() - withoutVolume.size() >= nodes.minAvailable())
             .isPresent()) {
       names.addAll(Difference.serves(plan, difference::isReady) ? all : withoutVolume);
     }

@@ -242,7 +242,7 @@ final class ChangeChecks {
     }
     List<String> missing =
         difference.plan().workloads().stream()
-            .filter(nodes -> nodes.asked().storage() instanceof StorageSpec.Persistent)
+            .filter(nodes -> nodes.spec().storage() instanceof StorageSpec.Persistent)
             .filter(nodes -> observed.firstClaim(nodes).isEmpty())
             .map(nodes -> nodes.role().word())
             .toList();
@@ -278,11 +278,11 @@ final class ChangeChecks {
   }
 
   private void checkKeptVolume(WorkloadPlan workload, PersistentVolumeClaim claim) {
-    if (!(workload.asked().storage() instanceof StorageSpec.Persistent volume)
+    if (!(workload.spec().storage() instanceof StorageSpec.Persistent volume)
         || volume.size().bytes() < bytes(claim)) {
       refuse(
           FailureCode.DATA_AT_RISK,
-          workload.role().program() + ".storage: " + workload.asked().storage(),
+          workload.role().program() + ".storage: " + workload.spec().storage(),
           "volumes of at least "
               + new DataSize(bytes(claim))
               + ", the size of the volumes that an earlier cluster has left",
@@ -320,7 +320,7 @@ final class ChangeChecks {
           .observed()
           .firstClaim(workload)
           .filter(claim ->
-              workload.asked().storage() instanceof StorageSpec.Persistent volume
+              workload.spec().storage() instanceof StorageSpec.Persistent volume
                   && volume.size().bytes() > bytes(claim))
           .ifPresent(claim -> growing.put(workload, claim));
     }
@@ -336,7 +336,7 @@ final class ChangeChecks {
     if (others.fixedClaims().contains(claim)) {
       refuse(
           FailureCode.UNSUPPORTED_CHANGE,
-          workload.role().program() + ".storage: " + workload.asked().storage(),
+          workload.role().program() + ".storage: " + workload.spec().storage(),
           new DataSize(bytes(claim))
               + ", since the StorageClass of the claim "
               + claim.getMetadata().getName()

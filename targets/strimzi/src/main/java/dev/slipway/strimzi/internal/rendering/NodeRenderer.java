@@ -54,7 +54,7 @@ public record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
   }
 
   Json render() {
-    NodeSpec nodes = workload.asked();
+    NodeSpec nodes = workload.spec();
     ResourcesSpec resources = nodes.resources();
     Json requests =
         object("memory", resources.memoryRequest().or(resources::memory))
@@ -88,7 +88,7 @@ public record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
             .put(Labels.CLUSTER_ID, plan.clusterId())
             .putIf(isBroker, BROKERS, Integer.toString(workload.replicas()))
             .putIf(isBroker, SECURED, Boolean.toString(plan.spec().security().isPresent()));
-    workload.asked().pod().claimAnnotations().forEach(annotations::put);
+    workload.spec().pod().claimAnnotations().forEach(annotations::put);
     return annotations;
   }
 
@@ -115,7 +115,7 @@ public record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
 
   /** Renders the storage. That of a pool is a list, since only a list can get further volumes. */
   private Json storage() {
-    if (!(workload.asked().storage() instanceof StorageSpec.Persistent volume)) {
+    if (!(workload.spec().storage() instanceof StorageSpec.Persistent volume)) {
       return object("type", "ephemeral");
     }
     Json claim =

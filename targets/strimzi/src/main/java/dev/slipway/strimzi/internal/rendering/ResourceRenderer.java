@@ -196,8 +196,8 @@ public final class ResourceRenderer {
   private Json zookeeper(WorkloadPlan servers) {
     return new NodeRenderer(plan, servers)
         .render()
-        .put("image", ((ZooKeeperSpec) servers.asked()).image())
-        .put("config", servers.asked().settings())
+        .put("image", ((ZooKeeperSpec) servers.spec()).image())
+        .put("config", servers.spec().settings())
         .put("livenessProbe", livenessProbe())
         .putIf(hasMetrics(), "metricsConfig", metrics(MetricsRules.ZOOKEEPER));
   }

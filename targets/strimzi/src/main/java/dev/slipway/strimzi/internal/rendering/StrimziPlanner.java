@@ -333,17 +333,17 @@ public final class StrimziPlanner {
     NodeRole role = workload.role();
     boolean isZooKeeper = role == NodeRole.ZOOKEEPER;
     Optional<String> image =
-        workload.asked() instanceof VersionedSpec own ? own.image() : spec.kafka().image();
+        workload.spec() instanceof VersionedSpec own ? own.image() : spec.kafka().image();
     return new WorkloadPlan(
         workload.roles(),
         names.podSet(role),
         names.cluster() + (isZooKeeper ? "-zookeeper-client" : "-kafka-bootstrap"),
         new ServiceAccount(
             names.cluster() + (isZooKeeper ? "-zookeeper" : "-kafka"), names.namespace()),
-        workload.asked().layout().userId().orElse(IMAGE_USER),
-        workload.asked(),
+        workload.spec().layout().userId().orElse(IMAGE_USER),
+        workload.spec(),
         workload.nodes().stream().map(node -> node(workload, node)).toList(),
-        workload.fewest(),
+        workload.minAvailable(),
         workload.ports().stream()
             .map(port -> port.name().equals(MonitoringPlan.PORT) ? metricsPort() : port)
             .toList(),
@@ -375,7 +375,7 @@ public final class StrimziPlanner {
     }
     String folder =
         "/var/lib/kafka/data"
-            + (workload.asked().storage() instanceof StorageSpec.Persistent ? "-0" : "")
+            + (workload.spec().storage() instanceof StorageSpec.Persistent ? "-0" : "")
             + "/kafka-log"
             + id;
     ConfigFile config =
