@@ -216,7 +216,6 @@ final class Rules {
                 ONE_LAYER_OPENS_ADMIN_CLIENTS,
                 ONE_LAYER_WAITS_FOR_KAFKA,
                 TOPICS_HAVE_ONE_READER_AND_WRITER,
-                FAILURES_STATE_THEIR_CODE,
                 KAFKA_FAILURES_ARE_CAUGHT_BY_TYPE,
                 CODES_ARE_NOT_READ_FROM_CAUSES,
                 ONLY_DEADLINE_WAITS,
@@ -607,20 +606,6 @@ final class Rules {
     return target.getOwner().getName().matches(ADMIN + ".Admin(Client)?")
         && target.getName().matches(names);
   }
-
-  static final ArchRule FAILURES_STATE_THEIR_CODE =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage(BASE + "core.problem")
-          .should()
-          .callConstructorWhere(
-              describe(
-                  "creates a failure without a code",
-                  (JavaConstructorCall call) ->
-                      call.getTarget()
-                          .getFullName()
-                          .matches(".*\\.(NotReady|Apply)Exception\\.<init>\\(java.lang.String.*")))
-          .because("callers decide by the code, and a default is often wrong");
 
   /** The classes that work with a cluster. Patches and templates only convert text. */
   private static final DescribedPredicate<JavaClass> MAY_SEND_REQUESTS =

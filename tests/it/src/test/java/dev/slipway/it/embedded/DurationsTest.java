@@ -119,7 +119,6 @@ class DurationsTest {
             "ExistingCluster.within",
             // Use TimeLimit and the limits of verify, like the embedded target.
             "KubernetesDeployment.verify",
-            "KubernetesTarget.keepOldFor",
             "KubernetesTarget.keepOldListenersFor",
             "KubernetesTarget.readyWithin",
             // These take an elapsed time, not a limit.

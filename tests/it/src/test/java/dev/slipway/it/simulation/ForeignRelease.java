@@ -9,6 +9,7 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.dsl.VariedSentence;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -136,7 +137,8 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
         && new StateReader(TargetContext.of(options))
             .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .isPresent()) {
-      return new Changes(List.of());
+      return new Changes(
+          List.of(), new Summary(List.of(), 0, List.of(), "", List.of(), List.of()), List.of());
     }
     return begun
         .map(state -> Takeover.of(options, state))

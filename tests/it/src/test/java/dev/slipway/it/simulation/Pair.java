@@ -18,6 +18,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Summary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,7 +133,11 @@ enum Pair {
                 caller ->
                     attach(caller, simulation)
                         .map(KubernetesDeployment::deletion)
-                        .orElseGet(() -> new Changes(List.of())),
+                        .orElseGet(() ->
+                            new Changes(
+                                List.of(),
+                                new Summary(List.of(), 0, List.of(), "", List.of(), List.of()),
+                                List.of())),
                 caller -> attach(caller, simulation).ifPresent(KubernetesDeployment::delete)))
         : Optional.empty();
   }
