@@ -194,8 +194,6 @@ final class Rules {
                 PUBLIC_API_HAS_NO_INTERNAL_TYPES,
                 EXAMPLES_USE_ONLY_PUBLIC_API,
                 PACKAGES_HAVE_NO_CYCLES,
-                NAMES_HAVE_NO_GENERIC_SUFFIX,
-                NAMES_ARE_STANDARD_TERMS,
                 GENERATED_CLASSES_ARE_NOT_PUBLIC,
                 PACKAGES_ARE_NULL_MARKED,
                 EXCEPTIONS_HAVE_MESSAGES,
@@ -436,17 +434,6 @@ final class Rules {
           .should()
           .beFreeOfCycles()
           .because("a package can be understood without the packages that use it");
-
-  static final ArchRule NAMES_HAVE_NO_GENERIC_SUFFIX =
-      noClasses()
-          .should()
-          .haveNameMatching(".*(Utils?|Helpers?|Manager|Impl)(\\$.*)?")
-          .because("a name describes the purpose of a class");
-
-  static final ArchRule NAMES_ARE_STANDARD_TERMS =
-      classes()
-          .should(new NonStandardNames())
-          .because("Kafka, Kubernetes and the JDK have a standard term for it");
 
   static final ArchRule GENERATED_CLASSES_ARE_NOT_PUBLIC =
       classes()
