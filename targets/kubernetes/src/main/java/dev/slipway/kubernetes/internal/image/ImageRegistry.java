@@ -31,7 +31,7 @@ public final class ImageRegistry {
   }
 
   /** Returns the image of a monitoring workload. */
-  static String of(CompanionPlan workload, MonitoringSpec spec) {
+  public static String of(CompanionPlan workload, MonitoringSpec spec) {
     Optional<String> specified =
         workload.role() == CompanionPlan.Role.PROMETHEUS
             ? spec.prometheus().orElseThrow().image()
@@ -74,7 +74,7 @@ public final class ImageRegistry {
   }
 
   /** Returns the pod template of a StatefulSet or a Deployment. */
-  static Optional<PodTemplateSpec> template(HasMetadata object) {
+  public static Optional<PodTemplateSpec> template(HasMetadata object) {
     if (object instanceof StatefulSet set) {
       return Optional.of(set.getSpec().getTemplate());
     }

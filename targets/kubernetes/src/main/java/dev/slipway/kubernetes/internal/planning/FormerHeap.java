@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * Keeps half of the memory as the heap of nodes that have it, also above the limit for new ones.
  */
-record FormerHeap(KubernetesClient client, ClusterSpec spec) {
+public record FormerHeap(KubernetesClient client, ClusterSpec spec) {
   /** Returns the specification with these heaps. The API server is asked only about large nodes. */
-  ClusterSpec kept() {
+  public ClusterSpec kept() {
     ClusterSpec.Builder kept = spec.toBuilder();
     of(NodeRole.BROKER, spec.kafka())
         .ifPresent(resources -> kept.kafka(spec.kafka().toBuilder().resources(resources).build()));
