@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.internal.compatibility.StartDefaults;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
-import dev.slipway.kubernetes.internal.image.StartDefaults;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;

@@ -84,6 +84,7 @@ final class Rules {
               BASE + "exposure..",
               BASE + "mesh..",
               BASE + "kubernetes.render..",
+              BASE + "kubernetes.internal.compatibility..",
               BASE + "kubernetes.internal.image..",
               BASE + "kubernetes.mesh..",
               BASE + "kubernetes.spi..",
@@ -98,6 +99,7 @@ final class Rules {
   /** The classes of otherwise pure packages that read the cluster or have another class read it. */
   private static final DescribedPredicate<JavaClass> READERS =
       within(
+              BASE + "kubernetes.internal.compatibility.FormerHeap",
               BASE + "kubernetes.mesh.ExistingNamespaces",
               BASE + "kubernetes.mesh.MeshInspection",
               BASE + "kubernetes.mesh.ObservedPod",

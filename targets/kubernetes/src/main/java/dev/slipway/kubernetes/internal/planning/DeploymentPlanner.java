@@ -9,6 +9,7 @@ import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.planning.internal.check.LimitChecks;
+import dev.slipway.kubernetes.internal.compatibility.FormerHeap;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.StorageReader;
 import dev.slipway.kubernetes.internal.session.TargetContext;

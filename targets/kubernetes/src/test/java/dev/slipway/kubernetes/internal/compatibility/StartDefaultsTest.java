@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes.internal.image;
+package dev.slipway.kubernetes.internal.compatibility;
 
 import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
+import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;

@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes.internal.planning;
+package dev.slipway.kubernetes.internal.compatibility;
 
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;

@@ -1,9 +1,10 @@
-package dev.slipway.kubernetes.internal.image;
+package dev.slipway.kubernetes.internal.compatibility;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
