@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.kubernetes.internal.compatibility.FormerPod;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
 import dev.slipway.kubernetes.internal.image.MountedFiles;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
@@ -28,27 +29,34 @@ final class ConfigHashes {
   private final MountedFiles mounted;
   private final KubernetesSerialization serialization;
   private final DynamicConfigParts live;
+  private final FormerPod former;
 
   private ConfigHashes(
-      MountedFiles mounted, KubernetesSerialization serialization, DynamicConfigParts live) {
+      MountedFiles mounted,
+      KubernetesSerialization serialization,
+      DynamicConfigParts live,
+      FormerPod former) {
     this.mounted = mounted;
     this.serialization = serialization;
     this.live = live;
+    this.former = former;
   }
 
   /**
    * Returns the objects with digests in their pod templates.
    *
-   * @param live removes the parts that are no reason to restart a pod
+   * @param live removes the parts that change without a restart
+   * @param former removes what later builds have added
    * @param incomplete the files that are missing in the objects until all addresses are known
    */
   static List<HasMetadata> stamped(
       List<HasMetadata> objects,
       KubernetesSerialization serialization,
       DynamicConfigParts live,
+      FormerPod former,
       Map<String, String> incomplete) {
     ConfigHashes revisions =
-        new ConfigHashes(new MountedFiles(objects, incomplete), serialization, live);
+        new ConfigHashes(new MountedFiles(objects, incomplete), serialization, live, former);
     return objects.stream().map(revisions::stampedIfItHasPods).toList();
   }
 
@@ -69,7 +77,7 @@ final class ConfigHashes {
         .addToAnnotations(
             Labels.CONFIG_HASH,
             digest(
-                serialization.asYaml(DynamicConfigParts.withoutDefaults(template))
+                serialization.asYaml(FormerPod.withoutDefaults(template))
                     + mounted.of(deployment, template)))
         .endMetadata()
         .endTemplate()
@@ -78,10 +86,12 @@ final class ConfigHashes {
   }
 
   private HasMetadata stamped(StatefulSet set) {
-    String template = serialization.asYaml(live.without(set.getSpec().getTemplate()));
+    String template =
+        serialization.asYaml(live.without(former.ofNode(set.getSpec().getTemplate())));
     Map<String, String> given = mounted.of(set, set.getSpec().getTemplate());
     Map<String, String> files = new TreeMap<>(given);
     files.remove(NodeAgent.FILE);
+    files.replaceAll(FormerPod::file);
     files.replaceAll(live::without);
     StringJoiner hashes = new StringJoiner(" ");
     MountedFiles.byNode(set, files)

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.internal.compatibility.FormerPod;
 import dev.slipway.kubernetes.internal.compatibility.StartDefaults;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
 import dev.slipway.kubernetes.internal.image.Workload;
@@ -110,6 +111,7 @@ public final class KubernetesRenderer {
                 objects, patches.applyTo(specified, serialization), serialization),
             serialization,
             DynamicConfigParts.of(plan, DynamicSettings.of(plan)::include),
+            new FormerPod(plan),
             ConfigObjects.incompleteFiles(workloads));
     StartDefaults.addTo(stamped, plan);
     return Manifests.of(plan.name(), stamped, ManifestHeader.of(plan, version), serialization)

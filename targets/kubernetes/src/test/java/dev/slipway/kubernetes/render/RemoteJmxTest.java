@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.kubernetes.internal.compatibility.FormerPod;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.RemoteJmx;
 import dev.slipway.kubernetes.internal.image.StartScript;
@@ -155,7 +156,7 @@ class RemoteJmxTest {
   void restoresScriptOfEarlierVersions() {
     String script = StartScript.plain().after(RemoteJmx.LOGIN_FILES.lines().toList()).text();
 
-    assertThat(RemoteJmx.withFormerLogin(script))
+    assertThat(FormerPod.file(StartScript.FILE, script))
         .isEqualTo(
             StartScript.plain()
                 .after(

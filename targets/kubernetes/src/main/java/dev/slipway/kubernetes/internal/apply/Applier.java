@@ -11,8 +11,8 @@ import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.internal.compatibility.FormerImageName;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -159,7 +159,7 @@ public final class Applier {
 
   private HasMetadata withFormerImageName(HasMetadata object, HasMetadata there) {
     HasMetadata copy = client.getKubernetesSerialization().clone(object);
-    ImageRegistry.keepShortName(copy, there);
+    FormerImageName.keep(copy, there);
     return copy;
   }
 

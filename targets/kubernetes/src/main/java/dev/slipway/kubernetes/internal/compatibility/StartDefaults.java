@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceFieldSelector;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -81,8 +83,18 @@ public final class StartDefaults {
   private static Stream<PodSpec> pods(List<HasMetadata> objects, String workload) {
     return objects.stream()
         .filter(object -> object.getMetadata().getName().equals(workload))
-        .flatMap(object -> ImageRegistry.template(object).stream())
+        .flatMap(object -> template(object).stream())
         .map(PodTemplateSpec::getSpec);
+  }
+
+  /** Returns the pod template of a StatefulSet or a Deployment. */
+  static Optional<PodTemplateSpec> template(HasMetadata object) {
+    if (object instanceof StatefulSet set) {
+      return Optional.of(set.getSpec().getTemplate());
+    }
+    return object instanceof Deployment deployment
+        ? Optional.of(deployment.getSpec().getTemplate())
+        : Optional.empty();
   }
 
   private static Optional<Container> container(PodSpec pod, String name) {

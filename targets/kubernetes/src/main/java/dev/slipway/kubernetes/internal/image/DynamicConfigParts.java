@@ -5,11 +5,8 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.manifest.Labels;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +16,6 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Removes those parts of the configuration from digests that can be changed at run time, so that a
@@ -41,12 +37,6 @@ public final class DynamicConfigParts {
   /** The lines of the JMX exporter's file that are marked as no reason for a restart. */
   private static final Pattern LIVE_RULES = Pattern.compile("(?m)^.* # needs no restart\n");
 
-  /** Annotations of pods with values that are the defaults of nearly all meshes. */
-  private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "traffic.sidecar.istio.io/includeInboundPorts", "*",
-          "traffic.sidecar.istio.io/excludeInboundPorts", "");
-
   /** The beginnings of the dynamic settings that dedicated controllers use. */
   private static final Pattern OF_CONTROLLERS =
       Pattern.compile("max\\.connection|metric\\.|config\\.|num\\.(io|network)\\.");
@@ -54,7 +44,6 @@ public final class DynamicConfigParts {
   private final ClusterPlan plan;
   private final List<String> kafka;
   private final List<String> controllersWithoutVolumes;
-  private final List<String> ofStart;
   private final BiPredicate<String, String> dynamic;
   private final List<ListenerPlan> listeners;
   private final Pattern settings;
@@ -72,19 +61,6 @@ public final class DynamicConfigParts {
             .filter(workload -> workload.role() == NodeRole.CONTROLLER)
             .filter(workload -> workload.asked().storage() instanceof StorageSpec.Ephemeral)
             .map(workload -> workload.name() + "-")
-            .toList();
-    this.ofStart =
-        Stream.concat(
-                Stream.of(
-                    KafkaEntrypoint.CLASS_DATA,
-                    NodeAgent.CATCH_UP,
-                    NodeAgent.CLASS_PATH,
-                    NodeAgent.VOTE,
-                    NodeAgent.UNFINISHED,
-                    NodeAgent.PROBE),
-                plan.servers().stream()
-                    .limit(1)
-                    .map(server -> DataValidation.commands(server.folder())))
             .toList();
     this.dynamic = dynamic;
     this.listeners = listeners;
@@ -123,9 +99,6 @@ public final class DynamicConfigParts {
   public String without(String file, String text) {
     if (file.equals(StartScript.MEMBERS_FILE)) {
       return "";
-    }
-    if (file.equals(StartScript.FILE)) {
-      return RemoteJmx.withFormerLogin(StartScript.withoutLoss(text));
     }
     if (file.endsWith("-jmx-exporter/rules.yml")) {
       return LIVE_RULES.matcher(text).replaceAll("");
@@ -193,52 +166,17 @@ public final class DynamicConfigParts {
     return annotations;
   }
 
-  /**
-   * Returns a template without annotations that repeat a default, since these are no reason for a
-   * restart.
-   */
-  public static PodTemplateSpec withoutDefaults(PodTemplateSpec template) {
-    PodTemplateSpec copy = new PodTemplateSpecBuilder(template).build();
-    Map<String, String> annotations = copy.getMetadata().getAnnotations();
-    if (annotations != null) {
-      annotations.entrySet().removeAll(DEFAULTS.entrySet());
-    }
-    return copy;
-  }
-
-  /**
-   * Returns a template without the parts that are no reason for a restart: ports that brokers open
-   * at run time, options that only matter while a node starts, and defaults.
-   */
+  /** Returns a template without the ports that brokers open at run time. */
   public PodTemplateSpec without(PodTemplateSpec template) {
     List<String> ports = listeners.stream().map(listener -> "tcp-" + listener.name()).toList();
-    PodTemplateSpec copy =
-        new PodTemplateSpecBuilder(withoutDefaults(template))
-            .editSpec()
-            .editFirstContainer()
-            .removeMatchingFromPorts(
-                port -> ports.contains(port.getName()) && port.getHostPort() == null)
-            .endContainer()
-            .endSpec()
-            .build();
-    Container node = copy.getSpec().getContainers().get(0);
-    node.getCommand().replaceAll(this::withoutStart);
-    NodeAgent.removeTokenArguments(node.getArgs());
-    int timeouts = Collections.indexOfSubList(node.getArgs(), KafkaEntrypoint.CONNECTION_TIMEOUTS);
-    if (timeouts >= 0) {
-      node.getArgs()
-          .subList(timeouts, timeouts + KafkaEntrypoint.CONNECTION_TIMEOUTS.size())
-          .clear();
-    }
-    Stream.of(node.getStartupProbe(), node.getReadinessProbe())
-        .filter(probe -> probe != null && probe.getExec() != null)
-        .forEach(probe -> probe.getExec().getCommand().replaceAll(this::withoutStart));
-    for (EnvVar variable : node.getEnv()) {
-      if (variable.getValue() != null) {
-        variable.setValue(withoutStart(variable.getValue()));
-      }
-    }
-    return copy;
+    return new PodTemplateSpecBuilder(template)
+        .editSpec()
+        .editFirstContainer()
+        .removeMatchingFromPorts(
+            port -> ports.contains(port.getName()) && port.getHostPort() == null)
+        .endContainer()
+        .endSpec()
+        .build();
   }
 
   /**
@@ -267,13 +205,5 @@ public final class DynamicConfigParts {
         .map(line -> line.split("=", 2))
         .forEach(setting -> values.put(setting[0], setting[1]));
     return LiveSettings.byRestart(plan, values);
-  }
-
-  private String withoutStart(String text) {
-    String rest = ZooKeeperEntrypoint.withoutExit(text);
-    for (String part : ofStart) {
-      rest = rest.replace(part, "");
-    }
-    return rest;
   }
 }

@@ -5,13 +5,6 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.VersionedSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.manifest.Labels;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Names the registry of the default images, since CRI-O can refuse short names. */
@@ -46,40 +39,5 @@ public final class ImageRegistry {
   /** Returns the name of an image without the registry of the default images. */
   public static String shortName(String image) {
     return image.replaceFirst("^docker\\.io/(library/)?", "");
-  }
-
-  /**
-   * Gives a monitoring workload the short image name of the existing one, unless its pod changes
-   * anyway. Kubernetes would restart the pod for another name.
-   */
-  public static void keepShortName(HasMetadata wanted, HasMetadata there) {
-    template(wanted)
-        .ifPresent(next -> template(there).ifPresent(former -> keepShortName(next, former)));
-  }
-
-  private static void keepShortName(PodTemplateSpec wanted, PodTemplateSpec there) {
-    if (Objects.equals(hash(wanted), hash(there))) {
-      for (Container container : wanted.getSpec().getContainers()) {
-        String name = shortName(container.getImage());
-        if (there.getSpec().getContainers().stream()
-            .anyMatch(former -> former.getImage().equals(name))) {
-          container.setImage(name);
-        }
-      }
-    }
-  }
-
-  private static Optional<String> hash(PodTemplateSpec template) {
-    return Optional.ofNullable(template.getMetadata().getAnnotations().get(Labels.CONFIG_HASH));
-  }
-
-  /** Returns the pod template of a StatefulSet or a Deployment. */
-  public static Optional<PodTemplateSpec> template(HasMetadata object) {
-    if (object instanceof StatefulSet set) {
-      return Optional.of(set.getSpec().getTemplate());
-    }
-    return object instanceof Deployment deployment
-        ? Optional.of(deployment.getSpec().getTemplate())
-        : Optional.empty();
   }
 }

@@ -177,7 +177,7 @@ public final class NodeAgent {
   }
 
   /** Removes these arguments from those of a container, since they are no reason for a restart. */
-  static void removeTokenArguments(List<String> arguments) {
+  public static void removeTokenArguments(List<String> arguments) {
     for (int value = arguments.size() - 1; value > 0; value--) {
       if (arguments.get(value).endsWith(TOKEN_HANDLER)) {
         arguments.remove(value);

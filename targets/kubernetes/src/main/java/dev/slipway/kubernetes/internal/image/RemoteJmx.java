@@ -56,16 +56,6 @@ public final class RemoteJmx {
           .replace("@PASSWORDS@", PASSWORDS)
           .replace("@RIGHTS@", ACCESS_FILE);
 
-  private static final String FORMER_LOGIN_FILES =
-      """
-      user=$(cat @FOLDER@/username)
-      (umask 077; echo "$user $(cat @FOLDER@/password)" > @PASSWORDS@)
-      echo "$user readonly" > @RIGHTS@
-      """
-          .replace("@FOLDER@", FOLDER)
-          .replace("@PASSWORDS@", PASSWORDS)
-          .replace("@RIGHTS@", ACCESS_FILE);
-
   private final JmxSpec spec;
   private final int firstId;
   private final EntrancePlan exposedPort;
@@ -82,14 +72,6 @@ public final class RemoteJmx {
         .workload(NodeRole.BROKER)
         .flatMap(brokers -> context.plan().entrance(brokers.party(), EntrancePlan.JMX))
         .map(exposedPort -> new RemoteJmx(context.plan(), exposedPort));
-  }
-
-  /**
-   * Returns a start script in the form of earlier versions, so that running brokers are not
-   * restarted.
-   */
-  public static String withFormerLogin(String script) {
-    return script.replace(LOGIN_FILES, FORMER_LOGIN_FILES);
   }
 
   public Contribution contribution() {

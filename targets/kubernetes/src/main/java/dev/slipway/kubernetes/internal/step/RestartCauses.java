@@ -8,6 +8,7 @@ import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.apply.ChangedFields;
+import dev.slipway.kubernetes.internal.compatibility.FormerPod;
 import dev.slipway.kubernetes.internal.compatibility.StartDefaults;
 import dev.slipway.kubernetes.internal.detail.Cause;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
@@ -55,8 +56,8 @@ final class RestartCauses {
   private final ClusterPlan deployed;
   private final boolean mayPatchPods;
   private final ChangedFields fields;
-  private final DynamicConfigParts formerParts;
-  private final DynamicConfigParts plannedParts;
+  private final DigestedParts formerParts;
+  private final DigestedParts plannedParts;
 
   /**
    * Creates an instance for one stage of a deployment.
@@ -75,8 +76,8 @@ final class RestartCauses {
     this.deployed = deployed;
     this.mayPatchPods = mayPatchPods;
     this.fields = fields;
-    this.formerParts = dynamicParts(deployed);
-    this.plannedParts = dynamicParts(rendered.plan());
+    this.formerParts = DigestedParts.of(deployed);
+    this.plannedParts = DigestedParts.of(rendered.plan());
   }
 
   static RestartCauses of(ClusterInspection cluster) {
@@ -94,10 +95,31 @@ final class RestartCauses {
                 .toList()));
   }
 
-  private static DynamicConfigParts dynamicParts(ClusterPlan plan) {
-    DynamicSettings dynamic = DynamicSettings.of(plan);
-    return DynamicConfigParts.of(
-        plan, (name, value) -> !dynamic.among(Map.of(name, value)).isEmpty());
+  /** Reduces the templates and the files of a plan to the parts that their digests cover. */
+  private record DigestedParts(DynamicConfigParts live, FormerPod former) {
+    static DigestedParts of(ClusterPlan plan) {
+      DynamicSettings dynamic = DynamicSettings.of(plan);
+      return new DigestedParts(
+          DynamicConfigParts.of(
+              plan, (name, value) -> !dynamic.among(Map.of(name, value)).isEmpty()),
+          new FormerPod(plan));
+    }
+
+    StatefulSet set(StatefulSet set) {
+      return set.edit()
+          .editSpec()
+          .withTemplate(template(set.getSpec().getTemplate()))
+          .endSpec()
+          .build();
+    }
+
+    PodTemplateSpec template(PodTemplateSpec template) {
+      return live.without(former.ofNode(StartDefaults.without(template)));
+    }
+
+    String file(String name, String text) {
+      return live.without(name, FormerPod.file(name, text));
+    }
   }
 
   /**
@@ -160,21 +182,9 @@ final class RestartCauses {
     }
     return new Comparison(
         there,
-        fields.ofTemplate(without(plannedParts, wanted), without(formerParts, there)),
+        fields.ofTemplate(plannedParts.set(wanted), formerParts.set(there)),
         files(there, new MountedFiles(observed.light().toList(), Map.of())),
         files(wanted, new MountedFiles(rendered.objects(), incomplete)));
-  }
-
-  private static StatefulSet without(DynamicConfigParts parts, StatefulSet set) {
-    return set.edit()
-        .editSpec()
-        .withTemplate(without(parts, set.getSpec().getTemplate()))
-        .endSpec()
-        .build();
-  }
-
-  private static PodTemplateSpec without(DynamicConfigParts parts, PodTemplateSpec template) {
-    return parts.without(StartDefaults.without(template));
   }
 
   private static Map<String, Map<String, String>> files(StatefulSet set, MountedFiles mounted) {
@@ -199,16 +209,16 @@ final class RestartCauses {
   }
 
   private List<ValueChange> ofFile(String file, @Nullable String before, String after) {
-    String former = before == null ? "" : formerParts.without(file, before);
-    String planned = plannedParts.without(file, after);
+    String former = before == null ? "" : formerParts.file(file, before);
+    String planned = plannedParts.file(file, after);
     if (before == null || !ChangedFields.hasSettings(file)) {
       return former.equals(planned)
           ? List.of()
           : List.of(
               ValueChange.of(ValueChange.Kind.FILE, FieldPath.of(file), before, after).asFile());
     }
-    Set<String> atStart = new HashSet<>(formerParts.readAtStart(file, before));
-    atStart.addAll(plannedParts.readAtStart(file, after));
+    Set<String> atStart = new HashSet<>(formerParts.live().readAtStart(file, before));
+    atStart.addAll(plannedParts.live().readAtStart(file, after));
     ChangedFields.ofSettings(former, planned)
         .forEach(setting -> atStart.add(setting.path().name(0)));
     // A node keeps the value of a removed setting until it restarts.
@@ -218,7 +228,7 @@ final class RestartCauses {
   }
 
   private List<ValueChange> ofContainer(Pod pod, StatefulSet wanted) {
-    Container planned = container(without(plannedParts, wanted.getSpec().getTemplate()));
+    Container planned = container(plannedParts.template(wanted.getSpec().getTemplate()));
     return pod.getSpec().getContainers().stream()
         .filter(container -> container.getName().equals(planned.getName()))
         .map(container ->
@@ -230,7 +240,7 @@ final class RestartCauses {
                 .endSpec()
                 .build())
         .flatMap(template ->
-            fields.ofContainer(planned, container(without(formerParts, template))).stream())
+            fields.ofContainer(planned, container(formerParts.template(template))).stream())
         .toList();
   }
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
-import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
@@ -116,8 +115,8 @@ class StartDefaultsTest {
             .set(NodeRole.BROKER)
             .orElseThrow();
 
-    ImageRegistry.keepShortName(wanted, released);
-    ImageRegistry.keepShortName(changed, released);
+    FormerImageName.keep(wanted, released);
+    FormerImageName.keep(changed, released);
 
     assertThat(container(wanted).getImage()).isEqualTo("apache/kafka:3.9.2");
     assertThat(container(changed).getImage()).isEqualTo("docker.io/apache/kafka:3.9.2");
