@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
@@ -56,10 +55,6 @@ final class Coverage {
   }
 
   private static boolean isReached(Site site, ISourceNode lines) {
-    if (site.kind() == Site.Kind.CONDITION) {
-      return IntStream.rangeClosed(site.firstLine(), site.line())
-          .allMatch(number -> lines.getLine(number).getBranchCounter().getMissedCount() == 0);
-    }
     for (int number = site.line(); number >= lines.getFirstLine(); number--) {
       ICounter code = lines.getLine(number).getInstructionCounter();
       if (code.getTotalCount() > 0) {

@@ -42,10 +42,6 @@ record Source(CompilationUnitTree unit, SourcePositions positions) {
     return (int) unit.getLineMap().getLineNumber(positions.getStartPosition(unit, tree));
   }
 
-  int lastLine(Tree tree) {
-    return (int) unit.getLineMap().getLineNumber(positions.getEndPosition(unit, tree));
-  }
-
   /** Returns the text of a site; empty in a constant, or in the text of a value. */
   static Optional<String> label(TreePath place, String text) {
     for (Tree outer : place) {
