@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that {@code .ci/run} doesn't succeed without the tests that it was asked for. */
+/**
+ * Tests that {@code .ci/run} doesn't succeed without the tests that it was asked for, and that it
+ * selects the parts of changed files.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "runs a script for Linux")
 class CiScriptTest {
   @ParameterizedTest
@@ -29,7 +32,9 @@ class CiScriptTest {
     "fixtures, sudo apt-get install chromium chromium-driver",
     "api-server, set SLIPWAY_API_SERVER",
     "k3s, start Docker",
-    "--release clusters, expected: some of readme"
+    "--release clusters, expected: some of readme",
+    "--changed data, --changed alone",
+    "journeys data, no cluster: .ci/run data"
   })
   void refusesAtOnce(String arguments, String message, @TempDir Path temp) throws Exception {
     // The PATH has a JDK and Maven, but no program that tests need. The user isn't root.
@@ -130,6 +135,161 @@ class CiScriptTest {
     assertThat(results(builder)).containsExactly("data files changed", "manual passed before");
   }
 
+  @Test
+  void runsPartsOfCommittedStagedUnstagedAndUntrackedFiles(@TempDir Path temp) throws Exception {
+    ProcessBuilder script = scriptInClone(temp);
+    shell(
+        temp,
+        """
+        git checkout -qb topic
+        git checkout -q main; echo 1 >e/of-main; git add -A; git commit -qm later
+        git checkout -q topic; echo 1 >a/committed; git add -A; git commit -qm change
+        echo 1 >b/staged; git add -A
+        echo 1 >c/file
+        mkdir -p d/deeper/restart; echo 1 >'d/deeper/restart/un tracked'
+        echo 1 >notes
+        """);
+
+    assertThat(output(script, 0))
+        .startsWith(
+            """
+            a/committed: one
+            b/staged: one two
+            c/file: three
+            d/deeper/restart/un tracked: long
+            notes: plain
+            Parts to run: first one two three
+            """)
+        .contains("run only by name: .ci/run long\n");
+    assertThat(results(script))
+        .containsExactly("first passed", "one passed", "two passed", "three passed");
+  }
+
+  @Test
+  void runsPlainRunWithoutChanges(@TempDir Path temp) throws Exception {
+    assertThat(results(scriptInClone(temp))).containsExactly("first passed");
+  }
+
+  @Test
+  void selectsPartsOfMovedAndDeletedFiles(@TempDir Path temp) throws Exception {
+    ProcessBuilder script = scriptInClone(temp);
+    shell(temp, "git mv a/file c/moved; git rm -q unknown");
+
+    assertThat(output(script, 0)).startsWith("a/file: one\nc/moved: three\nunknown: plain\n");
+  }
+
+  @Test
+  void selectsPartsOfTestsAndOfSafetyClasses(@TempDir Path temp) throws Exception {
+    ProcessBuilder script = scriptInClone(temp);
+    shell(
+        temp,
+        """
+        mkdir -p a/src/main/java/dev/slipway/p a/src/test/java/dev/slipway/{p,q}
+        cd a/src/test/java/dev/slipway
+        echo '@Tag("slow") class TwoTest { Base base; }' >p/TwoTest.java
+        printf 'import dev.slipway.p.Base;\\n@Tag("slow") class ThreeTest {}' >q/ThreeTest.java
+        echo 'class Base { Data data; }' >p/Base.java
+        git add -A; git commit -qm tests
+        echo 'class Data {}' >p/Data.java
+        echo >>p/TwoTest.java
+        echo 'class Check {}' >../../../../main/java/dev/slipway/p/Check.java
+        """);
+
+    assertThat(output(script.command("bash", "changed"), 0))
+        .isEqualTo(
+            """
+            a/src/main/java/dev/slipway/p/Check.java: one mutations
+            a/src/test/java/dev/slipway/p/Data.java: two three
+            a/src/test/java/dev/slipway/p/TwoTest.java: two
+            """);
+  }
+
+  @Test
+  void refusesFileWithoutRule(@TempDir Path temp) throws Exception {
+    ProcessBuilder script = scriptInClone(temp);
+    shell(temp, "echo 1 >a/file; echo 1 >unknown");
+
+    assertThat(output(script, 2))
+        .contains("No rule in .ci/paths matches these files:\n  - unknown\n  fix:");
+  }
+
+  @Test
+  void comparesWithOriginWithoutOwnMainBranch(@TempDir Path temp) throws Exception {
+    ProcessBuilder script = scriptInClone(temp);
+    shell(temp, "git branch -m topic; echo 1 >a/file; git commit -qam change");
+    assertThat(output(script, 2)).contains("no merge base with main");
+
+    shell(temp, "git update-ref refs/remotes/origin/main HEAD~");
+    assertThat(output(script, 0)).startsWith("a/file: one\n");
+  }
+
+  /** Returns a call with {@code --changed} in a repository whose parts only pretend to test. */
+  private static ProcessBuilder scriptInClone(Path temp) throws Exception {
+    Path programs = Files.createDirectory(temp.resolve("bin"));
+    writeProgram(programs.resolve("mvn"), "true");
+    ProcessBuilder script = scriptWith(programs, "--changed", temp);
+    Path folder = temp.resolve("project/.ci");
+    writeProgram(folder.resolve("test-times"), "echo 1 SomeTest");
+    Files.writeString(
+        folder.resolve("parts"),
+        """
+        first plain 1 none() -
+        one release 1 slow -
+          OneTest
+        two release 1 slow -
+          TwoTest
+        three release 1 slow -
+          q/**/*Test
+        mutations release 1 - -
+        unused release 1 other -
+        long named 1 other -
+        """);
+    Files.writeString(
+        folder.resolve("paths"),
+        """
+        plain
+          notes
+        # A comment.
+        one
+          a
+        two one
+          b
+        three
+          c
+        long
+          d/*/restart
+        unused
+          e
+        """);
+    shell(
+        temp,
+        """
+        mkdir a b c e .ci/mutations
+        echo 0 | tee a/file c/file unknown
+        printf 'p\\n  Check\\n' >.ci/mutations/classes
+        git init -qb main; git config user.name Test; git config user.email test@example.com
+        git add -A; git commit -qm first
+        """);
+    return script;
+  }
+
+  /** Runs commands in the project, without the user's configuration of Git. */
+  private static void shell(Path temp, String commands) throws Exception {
+    ProcessBuilder builder =
+        new ProcessBuilder("bash", "-ec", commands)
+            .directory(temp.resolve("project").toFile())
+            .redirectErrorStream(true);
+    builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
+    output(builder, 0);
+  }
+
+  private static String output(ProcessBuilder builder, int exitCode) throws Exception {
+    Process run = builder.start();
+    String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(run.waitFor()).as(output).isEqualTo(exitCode);
+    return output;
+  }
+
   /** Runs the script, and returns the parts and the results in its table. */
   private static List<String> results(ProcessBuilder script) throws Exception {
     Process run = script.start();
@@ -155,7 +315,7 @@ class CiScriptTest {
   /** Returns a call of the script in a project that has nothing else. */
   private static ProcessBuilder script(String arguments, Path temp) throws IOException {
     Path folder = Files.createDirectories(temp.resolve("project/.ci"));
-    for (String file : List.of("run", "parts", "install", "test-times")) {
+    for (String file : List.of("run", "changed", "parts", "install", "test-times")) {
       Files.copy(Path.of("../../.ci", file), folder.resolve(file));
     }
     return new ProcessBuilder(("bash run " + arguments).split(" "))

@@ -1,37 +1,51 @@
 package dev.slipway.it.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.slipway.testing.Modules;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Soak;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares {@code .ci/parts} with the tests that JUnit discovers in all modules. */
+/**
+ * Compares {@code .ci/parts} with the tests that JUnit discovers in all modules, and {@code
+ * .ci/paths} with the files of the project.
+ */
 class PartsTest {
+  private static final Path ROOT = Path.of("../..");
+  private static final String TESTS = "/src/test/java/dev/slipway/";
   private static final Set<String> TAGS =
       Set.of("thorough", "api-server", "cluster", "mesh", "docker", "strimzi", "osm", "hosts-file");
   private static final Map<Path, List<DiscoveredMethod>> BY_MODULE = new TreeMap<>();
 
   private static List<Part> parts;
+  private static List<PathRule> rules;
   private static List<DiscoveredMethod> tests;
 
   @BeforeAll
   static void discover() throws Exception {
-    parts = Part.parse(Files.readString(Path.of("../../.ci/parts")));
+    parts = Part.parse(Files.readString(ROOT.resolve(".ci/parts")));
+    rules = PathRule.parse(Files.readString(ROOT.resolve(".ci/paths")));
     for (Path module : Modules.all()) {
       BY_MODULE.put(module, Discovery.ofModule(module));
     }
@@ -102,14 +116,98 @@ class PartsTest {
   }
 
   @Test
-  void documentsEachPart() throws IOException {
-    String manual = Files.readString(Path.of("../../docs/CONTRIBUTING.md"));
+  void hasRuleForEachPart() {
+    assertThat(rules.stream().flatMap(rule -> rule.parts().stream()).distinct())
+        .as("Parts in .ci/paths")
+        .containsExactlyInAnyOrderElementsOf(
+            parts.stream()
+                .map(part -> part.runs().contains("plain") ? "plain" : part.name())
+                // No path shows that code has a rare race.
+                .filter(name -> !name.equals("soak"))
+                .distinct()
+                .toList());
+  }
 
-    assertThat(parts)
-        .extracting(Part::name)
-        .filteredOn(name -> !manual.contains("`" + name + "`"))
-        .as("Parts that docs/CONTRIBUTING.md doesn't name")
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "runs Git as the scripts for Linux do")
+  void hasNoRuleWithoutFiles() throws Exception {
+    List<String> files = filesForRules("--cached", "--others", "--exclude-standard");
+
+    assertThat(rules)
+        .flatExtracting(PathRule::patterns)
+        .filteredOn(pattern -> files.stream().noneMatch(PathRule.matcher(pattern)))
+        .as("Patterns in .ci/paths that match no file")
         .isEmpty();
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "runs a script for Linux")
+  void hasRuleForEachFile() throws Exception {
+    List<String> files = filesForRules("--cached");
+
+    assertThat(selected(files)).hasSameSizeAs(files);
+  }
+
+  /** Tests the script, which reads tags from the sources, against JUnit and Surefire. */
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "runs a script for Linux")
+  void selectsPartsOfChangedTest() throws Exception {
+    // A changed test needs no second run on JDK 17. The script doesn't read @Soak.
+    Set<String> ignored = Set.of("plain", "jdk17", "mutations", "soak");
+    Map<String, Predicate<DiscoveredMethod>> selections = new TreeMap<>();
+    parts.stream()
+        .filter(part -> !part.runs().contains("plain") && !part.groups().equals("-"))
+        .filter(part -> !ignored.contains(part.name()))
+        .forEach(part -> selections.put(part.name(), part.selection()));
+    Map<String, Set<String>> expected = new TreeMap<>();
+    BY_MODULE.forEach((module, methods) -> {
+      Path folder =
+          ROOT.toAbsolutePath().normalize().relativize(module.toAbsolutePath().normalize());
+      for (DiscoveredMethod test : methods.stream().filter(one -> !one.has(Soak.class)).toList()) {
+        String file = folder + "/src/test/java/" + test.topLevelClass().replace('.', '/') + ".java";
+        Set<String> names = expected.computeIfAbsent(file, any -> new TreeSet<>());
+        selections.keySet().stream()
+            .filter(name -> selections.get(name).test(test))
+            .forEach(names::add);
+      }
+    });
+
+    Map<String, Set<String>> selected = selected(expected.keySet());
+
+    selected.values().forEach(names -> names.removeAll(ignored));
+    assertThat(expected)
+        .isNotEmpty()
+        .allSatisfy((file, names) -> assertThat(selected.get(file)).as(file).isEqualTo(names));
+  }
+
+  /** Returns the existing files that Git lists, without the classes of tests. */
+  private static List<String> filesForRules(String... options) throws Exception {
+    assumeTrue(Files.exists(ROOT.resolve(".git")), "needs a clone");
+    return Stream.of(run(List.of("git", "ls-files", "-z"), List.of(options)).split("\0"))
+        .filter(file -> Files.exists(ROOT.resolve(file)))
+        .filter(file -> !(file.contains(TESTS) && file.endsWith(".java")))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the parts that {@code .ci/changed} selects for each file. */
+  private static Map<String, Set<String>> selected(Collection<String> files) throws Exception {
+    return run(List.of("bash", ".ci/changed"), files)
+        .lines()
+        .map(line -> line.split(": ", 2))
+        .collect(
+            Collectors.toMap(line -> line[0], line -> new TreeSet<>(List.of(line[1].split(" ")))));
+  }
+
+  private static String run(List<String> command, Collection<String> arguments) throws Exception {
+    Process process =
+        new ProcessBuilder(Stream.concat(command.stream(), arguments.stream()).toList())
+            .directory(ROOT.toFile())
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(errors).isZero();
+    return output;
   }
 
   @ParameterizedTest
