@@ -120,7 +120,7 @@
     <tests.agent/>
     <!-- The cache folder of tests, which neither use nor change the cache of the user. -->
     <tests.cache>${maven.multiModuleProjectDirectory}/targets/embedded/target/cache</tests.cache>
-    <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. docs/CONTRIBUTING.md lists them. -->
+    <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. docs/contributing/tests.md lists them. -->
     <groups>none()</groups>
     <!-- The output of each test class goes to a file in target/surefire-reports. Failures are still printed. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -479,7 +479,7 @@
                   <requireProperty>
                     <property>groups</property>
                     <regex>(?=.*(none|any|thorough|api-server|cluster|mesh|docker|strimzi|osm))(none\(\)|any\(\)|thorough|api-server|cluster|mesh|docker|strimzi|osm|repeat|soak|[,|&amp;!() ])+</regex>
-                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, api-server, cluster, mesh, docker, strimzi and osm; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
+                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, api-server, cluster, mesh, docker, strimzi and osm; repeat and soak may follow after a comma); see docs/contributing/tests.md</regexMessage>
                   </requireProperty>
                 </rules>
               </configuration>
