@@ -166,9 +166,9 @@ class PartsTest {
       for (DiscoveredMethod test : methods.stream().filter(one -> !one.has(Soak.class)).toList()) {
         String file = folder + "/src/test/java/" + test.topLevelClass().replace('.', '/') + ".java";
         Set<String> names = expected.computeIfAbsent(file, any -> new TreeSet<>());
-        selections.keySet().stream()
-            .filter(name -> selections.get(name).test(test))
-            .forEach(names::add);
+        selections.entrySet().stream()
+            .filter(selection -> selection.getValue().test(test))
+            .forEach(selection -> names.add(selection.getKey()));
       }
     });
 
