@@ -8,7 +8,7 @@ import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import java.security.cert.X509Certificate;

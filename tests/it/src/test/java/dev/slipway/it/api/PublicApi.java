@@ -61,11 +61,6 @@ final class PublicApi {
         && (around == null || isVisible(around));
   }
 
-  private static boolean isMarkedInternal(Class<?> type) {
-    API api = type.getAnnotation(API.class);
-    return api != null && api.status() == API.Status.INTERNAL;
-  }
-
   private static String declaration(Class<?> type) {
     List<String> words = new ArrayList<>();
     words.add(type.getName() + ":");

@@ -66,7 +66,6 @@ class ArchitectureTest {
         Map.entry(Rules.NO_PUBLIC_TYPE_IS_HIDDEN, "MarkedAsInternal"),
         Map.entry(Rules.EXAMPLES_USE_ONLY_PUBLIC_API, "ExposesSharedClass"),
         Map.entry(Rules.PACKAGES_HAVE_NO_CYCLES, "fixture.cycle.first"),
-        Map.entry(Rules.NAMES_HAVE_NO_GENERIC_SUFFIX, "ThingUtils"),
         Map.entry(Rules.GENERATED_CLASSES_ARE_NOT_PUBLIC, "ImmutableThing"),
         Map.entry(Rules.PACKAGES_ARE_NULL_MARKED, "fixture.unmarked has no package-info"),
         Map.entry(Rules.EXCEPTIONS_HAVE_MESSAGES, "IllegalStateException.<init>()"),

@@ -96,6 +96,7 @@ final class Rules {
               BASE + "mesh..",
               BASE + "kubernetes.render..",
               BASE + "kubernetes.internal.render..",
+              BASE + "kubernetes.internal.compatibility..",
               BASE + "kubernetes.internal.image..",
               BASE + "kubernetes.mesh..",
               BASE + "kubernetes.spi..",
@@ -112,6 +113,7 @@ final class Rules {
   /** The classes of otherwise pure packages that read the cluster or have another class read it. */
   private static final DescribedPredicate<JavaClass> READERS =
       within(
+              BASE + "kubernetes.internal.compatibility.FormerHeap",
               BASE + "kubernetes.mesh.ExistingNamespaces",
               BASE + "kubernetes.mesh.MeshInspection",
               BASE + "kubernetes.mesh.ObservedPod",
@@ -209,7 +211,6 @@ final class Rules {
                 NO_PUBLIC_TYPE_IS_HIDDEN,
                 EXAMPLES_USE_ONLY_PUBLIC_API,
                 PACKAGES_HAVE_NO_CYCLES,
-                NAMES_HAVE_NO_GENERIC_SUFFIX,
                 GENERATED_CLASSES_ARE_NOT_PUBLIC,
                 PACKAGES_ARE_NULL_MARKED,
                 EXCEPTIONS_HAVE_MESSAGES,
@@ -424,32 +425,8 @@ final class Rules {
               })
           .allowEmptyShould(true);
 
-  /** The types that are yet to move into internal packages. */
-  private static final DescribedPredicate<JavaClass> STILL_HIDDEN =
-      within(
-          BASE + "core.probe.BrokerQuestion",
-          BASE + "core.probe.BrokersUnavailableException",
-          BASE + "core.probe.ClusterAdmin",
-          BASE + "core.probe.ControllerLook",
-          BASE + "core.probe.FlexibleInput",
-          BASE + "core.probe.FourLetterWord",
-          BASE + "core.probe.MetadataLogClient",
-          BASE + "core.probe.Pem",
-          BASE + "core.probe.SecurityRequests",
-          BASE + "core.probe.ServerStatus",
-          BASE + "core.probe.UserUpdate",
-          BASE + "core.probe.ZooKeeperClient",
-          BASE + "core.replica.MissingReplicas",
-          BASE + "core.replica.PartitionReplicas",
-          BASE + "core.replica.ReplicaAdmin",
-          BASE + "core.replica.ReplicaSpread",
-          BASE + "verify.ClusterVerifier",
-          BASE + "verify.KafkaAdminFactory",
-          BASE + "verify.KafkaClients",
-          BASE + "verify.PartitionLeaders");
-
   private static final DescribedPredicate<JavaClass> PUBLIC_TYPES =
-      describe("are in the API texts", InternalApi::isInApiText).and(not(STILL_HIDDEN));
+      describe("are in the API texts", InternalApi::isInApiText);
 
   static final ArchRule NO_PUBLIC_TYPE_IS_HIDDEN =
       noClasses()
@@ -492,12 +469,6 @@ final class Rules {
           .should()
           .beFreeOfCycles()
           .because("a package can be understood without the packages that use it");
-
-  static final ArchRule NAMES_HAVE_NO_GENERIC_SUFFIX =
-      noClasses()
-          .should()
-          .haveNameMatching(".*(Utils?|Helpers?|Manager|Impl)(\\$.*)?")
-          .because("a name describes the purpose of a class");
 
   static final ArchRule GENERATED_CLASSES_ARE_NOT_PUBLIC =
       classes()

@@ -1,8 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.kubernetes.internal.compatibility.FormerPod;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
-import dev.slipway.kubernetes.internal.image.StartDefaults;
+import dev.slipway.kubernetes.internal.compatibility.StartDefaults;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
@@ -71,6 +72,7 @@ public final class ManifestRenderer {
                 objects, patches.applyTo(specified, serialization), serialization),
             serialization,
             DynamicConfigParts.of(plan, DynamicSettings.of(plan)::include),
+            new FormerPod(plan),
             ConfigObjects.incompleteFiles(workloads));
     StartDefaults.addTo(stamped, plan);
     return Manifests.of(plan.name(), stamped, ManifestHeader.of(plan, version), serialization)

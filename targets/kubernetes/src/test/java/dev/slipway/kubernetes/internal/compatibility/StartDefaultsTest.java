@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes.internal.image;
+package dev.slipway.kubernetes.internal.compatibility;
 
 import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
@@ -115,8 +115,8 @@ class StartDefaultsTest {
             .set(NodeRole.BROKER)
             .orElseThrow();
 
-    ImageRegistry.keepShortName(wanted, released);
-    ImageRegistry.keepShortName(changed, released);
+    FormerImageName.keep(wanted, released);
+    FormerImageName.keep(changed, released);
 
     assertThat(container(wanted).getImage()).isEqualTo("apache/kafka:3.9.2");
     assertThat(container(changed).getImage()).isEqualTo("docker.io/apache/kafka:3.9.2");
