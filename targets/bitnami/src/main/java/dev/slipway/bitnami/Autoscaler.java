@@ -1,7 +1,7 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.kubernetes.internal.session.PagedList;
+import dev.slipway.kubernetes.internal.call.session.PagedList;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;

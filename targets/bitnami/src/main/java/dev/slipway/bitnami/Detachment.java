@@ -1,10 +1,10 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.model.NamespacesSpec;
-import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.takeover.ObjectEdits;
-import dev.slipway.kubernetes.internal.takeover.TakeoverState;
-import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.engine.takeover.ObjectEdits;
+import dev.slipway.kubernetes.internal.engine.takeover.TakeoverState;
+import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

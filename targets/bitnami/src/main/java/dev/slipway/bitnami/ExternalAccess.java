@@ -7,7 +7,7 @@ import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.exposure.Exposures;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
-import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.call.observe.FactsReader;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.util.LinkedHashSet;

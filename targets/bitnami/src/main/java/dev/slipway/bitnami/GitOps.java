@@ -1,6 +1,6 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;

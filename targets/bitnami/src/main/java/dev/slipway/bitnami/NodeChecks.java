@@ -1,7 +1,7 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -9,7 +9,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
-import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
+import dev.slipway.kubernetes.internal.forward.stream.PortForwardDialer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.slipway.bitnami;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.Omission;
-import dev.slipway.kubernetes.internal.takeover.TakeoverChecks;
+import dev.slipway.kubernetes.internal.engine.takeover.TakeoverChecks;
 import dev.slipway.verify.internal.source.JavaSource;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -18,7 +18,7 @@ import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
-import dev.slipway.kubernetes.internal.stream.Dialer;
+import dev.slipway.kubernetes.internal.forward.stream.Dialer;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.Responses;
 import dev.slipway.verify.internal.existing.TopicSpecs;

@@ -8,7 +8,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Target;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.internal.library.Fabric8Versions;
+import dev.slipway.kubernetes.internal.render.library.Fabric8Versions;
 import dev.slipway.kubernetes.manifest.Manifests;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

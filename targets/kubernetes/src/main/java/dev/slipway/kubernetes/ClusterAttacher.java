@@ -4,11 +4,11 @@ import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.observe.StateReader;
-import dev.slipway.kubernetes.internal.planning.LastStage;
-import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.observe.StateReader;
+import dev.slipway.kubernetes.internal.step.planning.LastStage;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.state.ClusterState;
 import java.util.Optional;
 import org.slf4j.Logger;
 

@@ -2,12 +2,12 @@ package dev.slipway.kubernetes;
 
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
-import dev.slipway.kubernetes.internal.session.PagedList;
-import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.StateCodec;
-import dev.slipway.kubernetes.internal.state.origin.StateLocation;
+import dev.slipway.kubernetes.internal.call.session.PagedList;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.state.StateCodec;
+import dev.slipway.kubernetes.internal.render.origin.StateLocation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Comparator;
 import java.util.List;

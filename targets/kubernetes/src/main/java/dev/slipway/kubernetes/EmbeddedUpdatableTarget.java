@@ -7,7 +7,7 @@ import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.engine.EmbeddedUpdate;
-import dev.slipway.kubernetes.internal.session.ClusterRef;
+import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

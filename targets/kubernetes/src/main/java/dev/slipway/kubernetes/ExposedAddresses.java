@@ -4,7 +4,7 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;

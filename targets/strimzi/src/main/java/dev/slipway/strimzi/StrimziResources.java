@@ -4,7 +4,7 @@ import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
-import dev.slipway.kubernetes.internal.library.JsonTrees;
+import dev.slipway.kubernetes.internal.render.library.JsonTrees;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.strimzi.internal.deploying.Namespaces;

@@ -11,9 +11,9 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import dev.slipway.kubernetes.internal.stream.ByteStream;
-import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
-import dev.slipway.kubernetes.internal.stream.ForwardingErrors;
+import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
+import dev.slipway.kubernetes.internal.forward.stream.PortForwardDialer;
+import dev.slipway.kubernetes.internal.forward.stream.ForwardingErrors;
 import dev.slipway.testing.Until;
 
 import org.junit.jupiter.params.provider.EnumSource;

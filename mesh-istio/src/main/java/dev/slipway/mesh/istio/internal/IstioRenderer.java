@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.library.Fabric8Versions;
+import dev.slipway.kubernetes.internal.render.library.Fabric8Versions;
 import dev.slipway.kubernetes.mesh.ObservedPod;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.Decoration;

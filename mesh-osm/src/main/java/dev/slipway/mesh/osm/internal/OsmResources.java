@@ -1,7 +1,7 @@
 package dev.slipway.mesh.osm.internal;
 
 import dev.slipway.core.facts.ServedKind;
-import dev.slipway.kubernetes.internal.library.UnstableVersions;
+import dev.slipway.kubernetes.internal.render.library.UnstableVersions;
 import dev.slipway.mesh.osm.OpenServiceMesh;
 import dev.slipway.mesh.osm.internal.smi.SmiTcpRoute;
 import dev.slipway.mesh.osm.internal.smi.TrafficTarget;

@@ -7,7 +7,7 @@ import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
 import dev.slipway.k3s.K3sTarget;
-import dev.slipway.kubernetes.internal.provider.KubernetesTestTargets;
+import dev.slipway.kubernetes.internal.engine.provider.KubernetesTestTargets;
 import java.util.ServiceLoader;
 
 /**

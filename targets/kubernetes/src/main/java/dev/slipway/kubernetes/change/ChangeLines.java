@@ -2,11 +2,11 @@ package dev.slipway.kubernetes.change;
 
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.internal.detail.Cause;
-import dev.slipway.kubernetes.internal.detail.ChangeDetails;
-import dev.slipway.kubernetes.internal.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.detail.Essentials;
+import dev.slipway.kubernetes.internal.change.detail.Cause;
+import dev.slipway.kubernetes.internal.change.detail.ChangeDetails;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.change.detail.Essentials;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.change;
 
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.detail.Cause;
-import dev.slipway.kubernetes.internal.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.detail.Essentials;
-import dev.slipway.kubernetes.internal.detail.ValueChange;
+import dev.slipway.kubernetes.internal.change.detail.Cause;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.change.detail.Essentials;
+import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.change;
 
 import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.internal.detail.DetailedList;
+import dev.slipway.kubernetes.internal.change.detail.DetailedList;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.change;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.kubernetes.internal.detail.DetailedList;
+import dev.slipway.kubernetes.internal.change.detail.DetailedList;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.manifest;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.kubernetes.internal.library.JsonTrees;
+import dev.slipway.kubernetes.internal.render.library.JsonTrees;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.SpecKind;
 import dev.slipway.core.problem.MissingProviderException;
-import dev.slipway.kubernetes.internal.library.Fabric8Versions;
+import dev.slipway.kubernetes.internal.render.library.Fabric8Versions;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Collections;
 import java.util.LinkedHashMap;

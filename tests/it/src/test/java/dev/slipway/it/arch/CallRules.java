@@ -38,7 +38,7 @@ final class CallRules {
           .that(
               not(Rules.within(
                       CALL,
-                      KUBERNETES + "session.TargetContext",
+                      KUBERNETES + "call.session.TargetContext",
                       // An embedded cluster has no Lease.
                       KUBERNETES + "engine.EmbeddedUpdate"))
                   .as("are not Call"))

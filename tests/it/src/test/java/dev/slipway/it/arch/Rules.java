@@ -96,8 +96,8 @@ final class Rules {
               BASE + "mesh..",
               BASE + "kubernetes.render..",
               BASE + "kubernetes.internal.render..",
-              BASE + "kubernetes.internal.compatibility..",
-              BASE + "kubernetes.internal.image..",
+              BASE + "kubernetes.internal.render.compatibility..",
+              BASE + "kubernetes.internal.render.image..",
               BASE + "kubernetes.mesh..",
               BASE + "kubernetes.spi..",
               "..fixture.pure..")
@@ -105,15 +105,15 @@ final class Rules {
               within(
                   BASE + "core.internal.text.PrintableText",
                   BASE + "core.internal.text.Secrets",
-                  BASE + "kubernetes.internal.advice.ExposureAdvisor",
-                  BASE + "kubernetes.internal.advice.KubernetesDistribution",
-                  BASE + "kubernetes.internal.observe.NodeReader"))
+                  BASE + "kubernetes.internal.engine.advice.ExposureAdvisor",
+                  BASE + "kubernetes.internal.engine.advice.KubernetesDistribution",
+                  BASE + "kubernetes.internal.call.observe.NodeReader"))
           .as("are pure");
 
   /** The classes of otherwise pure packages that read the cluster or have another class read it. */
   private static final DescribedPredicate<JavaClass> READERS =
       within(
-              BASE + "kubernetes.internal.compatibility.FormerHeap",
+              BASE + "kubernetes.internal.render.compatibility.FormerHeap",
               BASE + "kubernetes.mesh.ExistingNamespaces",
               BASE + "kubernetes.mesh.MeshInspection",
               BASE + "kubernetes.mesh.ObservedPod",
@@ -182,7 +182,7 @@ final class Rules {
           BASE + "testkit.internal.RemainingClasses.RUNS",
           BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS",
           BASE + "kubernetes.internal.engine.UpdateQueue.QUEUES",
-          BASE + "kubernetes.internal.session.ClusterCall.CONTINUING",
+          BASE + "kubernetes.internal.call.session.ClusterCall.CONTINUING",
           BASE + "spring.ActiveApplications.BY_THREAD",
           BASE + "spring.ActiveApplications.OFFSETS_BEFORE_LOADING",
           BASE + "testkit.internal.FixtureClusters.FOUND",
@@ -679,7 +679,7 @@ final class Rules {
           .resideInAnyPackage(
               BASE + "core..",
               BASE + "kubernetes.internal.engine",
-              BASE + "kubernetes.internal.session",
+              BASE + "kubernetes.internal.call.session",
               BASE + "kubernetes.internal.call",
               "..fixture.core..")
           // It chooses only the wording of advice, and no decision depends on that.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.it.refusals.SafetyClasses;
-import dev.slipway.kubernetes.internal.preflight.UnsupportedChanges;
+import dev.slipway.kubernetes.internal.step.preflight.UnsupportedChanges;
 import dev.slipway.testing.Modules;
 import java.io.IOException;
 import java.nio.file.Files;

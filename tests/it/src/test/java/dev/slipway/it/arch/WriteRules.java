@@ -38,19 +38,19 @@ final class WriteRules {
   /** The classes that send changing requests to the API server, or requests that look like them. */
   private static final DescribedPredicate<JavaClass> KUBERNETES_WRITERS =
       Rules.within(
-          KUBERNETES + "write.KubernetesWriter",
+          KUBERNETES + "call.write.KubernetesWriter",
           // The Lease, on which the admission depends.
           KUBERNETES + "call.ClusterLease",
           // Access reviews and tokens, which the API server doesn't store.
-          KUBERNETES + "session.Permission",
-          KUBERNETES + "preflight.RequiredPermissions",
-          KUBERNETES + "observe.ServiceAccountTokens",
+          KUBERNETES + "call.session.Permission",
+          KUBERNETES + "step.preflight.RequiredPermissions",
+          KUBERNETES + "call.observe.ServiceAccountTokens",
           // A Service that the API server has to refuse, with the range of its NodePorts.
-          KUBERNETES + "observe.NodePortRange",
+          KUBERNETES + "call.observe.NodePortRange",
           // The command du in the pod of a node, which only reads.
-          KUBERNETES + "access.DiskUsage",
+          KUBERNETES + "call.access.DiskUsage",
           // The namespaces of test runs, which belong to no cluster.
-          KUBERNETES + "testrun.TestNamespaces",
+          KUBERNETES + "engine.testrun.TestNamespaces",
           // The MeshConfig. Plug-ins get a client, so their method is admitted as one request.
           BASE + "mesh.osm.internal.OsmStateReader");
 
@@ -80,8 +80,8 @@ final class WriteRules {
   static final List<String> KAFKA_WRITERS =
       List.of(
           // They pass each client that they open to WriteAdmission.
-          KUBERNETES + "access.KubernetesAccess",
-          KUBERNETES + "access.NetworkRequests",
+          KUBERNETES + "call.access.KubernetesAccess",
+          KUBERNETES + "call.access.NetworkRequests",
           BASE + "strimzi.internal.deploying.StrimziAccess",
           // The layer of requests, and ClusterAdmin. They use the client that their caller has
           // opened.
@@ -166,7 +166,7 @@ final class WriteRules {
         || (owner.equals(BASE + "admin.internal.request.KafkaRequests") && name.equals("configure"))
         || (target.getOwner().isAssignableTo(BASE + "core.internal.admin.ClusterAdmin$Factory")
             && name.equals("open"))
-        || (owner.equals(KUBERNETES + "session.NodeRequests") && name.equals("admin"));
+        || (owner.equals(KUBERNETES + "call.session.NodeRequests") && name.equals("admin"));
   }
 
   static final ArchRule ZOOKEEPER_HAS_ONE_WRITER =

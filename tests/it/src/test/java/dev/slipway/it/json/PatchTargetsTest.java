@@ -9,7 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.kubernetes.internal.observe.AssumedFacts;
+import dev.slipway.kubernetes.internal.call.observe.AssumedFacts;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;

@@ -16,7 +16,7 @@ import dev.slipway.it.embedded.IdentityProvider;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.internal.access.ForwardedPorts;
+import dev.slipway.kubernetes.internal.call.access.ForwardedPorts;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Until;

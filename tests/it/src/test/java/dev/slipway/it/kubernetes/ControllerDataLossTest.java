@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.it.embedded.FreePorts;
 import dev.slipway.it.embedded.Permutations;
 import dev.slipway.junit5.change.Ledger;
-import dev.slipway.kubernetes.internal.image.DataValidation;
+import dev.slipway.kubernetes.internal.render.image.DataValidation;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;

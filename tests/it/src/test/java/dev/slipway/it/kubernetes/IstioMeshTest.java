@@ -14,7 +14,7 @@ import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.kubernetes.KubernetesDeployment;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.testing.Repeat;

@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import dev.slipway.core.target.Deployment;
 import dev.slipway.junit5.SlipwayCluster;
 import dev.slipway.junit5.Topic;
-import dev.slipway.kubernetes.internal.session.HostName;
+import dev.slipway.kubernetes.internal.call.session.HostName;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestCluster;
 import dev.slipway.testing.Until;

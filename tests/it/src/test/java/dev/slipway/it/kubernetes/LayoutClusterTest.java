@@ -15,7 +15,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.it.plan.Layouts;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestGroup;

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
-import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.internal.pods.StoppedContainer;
+import dev.slipway.kubernetes.internal.call.pods.PodHealth;
+import dev.slipway.kubernetes.internal.call.pods.StoppedContainer;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -9,7 +9,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
-import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
+import dev.slipway.kubernetes.internal.forward.stream.PortForwardDialer;
 import dev.slipway.testing.ChartStandIn;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -19,7 +19,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.it.mesh.PolicyEvaluator.Caller;
 import dev.slipway.it.plan.StoredStateCheck;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;

@@ -11,7 +11,7 @@ import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.it.plan.ThreeKubernetesNodes;
-import dev.slipway.kubernetes.internal.observe.ContributedObjects;
+import dev.slipway.kubernetes.internal.call.observe.ContributedObjects;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.MeshReport;

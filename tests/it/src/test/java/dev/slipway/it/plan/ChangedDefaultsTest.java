@@ -13,7 +13,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
-import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.engine.review.SpecRisks;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

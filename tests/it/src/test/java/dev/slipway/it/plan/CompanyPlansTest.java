@@ -20,7 +20,7 @@ import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.KubernetesResources;
-import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.engine.review.SpecRisks;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -20,7 +20,7 @@ import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.it.embedded.SecuredClusters;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.ServerVersion;

@@ -11,7 +11,7 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.kubernetes.internal.preflight.OldListenerCheck;
+import dev.slipway.kubernetes.internal.step.preflight.OldListenerCheck;
 import org.junit.jupiter.api.Test;
 
 class OldListenersTest {

@@ -15,7 +15,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedCluster;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.StrimziTarget;

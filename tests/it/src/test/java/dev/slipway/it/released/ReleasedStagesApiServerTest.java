@@ -7,7 +7,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.change.json.JsonLeaves;
 import dev.slipway.strimzi.StrimziApi;
 import dev.slipway.strimzi.StrimziResources;
 import io.fabric8.kubernetes.api.model.HasMetadata;

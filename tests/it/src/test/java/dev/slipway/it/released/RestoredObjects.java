@@ -1,10 +1,10 @@
 package dev.slipway.it.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.kubernetes.internal.session.FieldManagers;
-import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import dev.slipway.kubernetes.internal.write.Request;
-import dev.slipway.kubernetes.internal.write.WriteAdmission;
+import dev.slipway.kubernetes.internal.call.session.FieldManagers;
+import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.call.write.Request;
+import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

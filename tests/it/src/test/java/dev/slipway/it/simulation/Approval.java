@@ -4,7 +4,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.change.json.JsonLeaves;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

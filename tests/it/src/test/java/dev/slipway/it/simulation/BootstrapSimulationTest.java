@@ -11,7 +11,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Service;

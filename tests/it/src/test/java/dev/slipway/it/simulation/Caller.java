@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
-import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.kubernetes.internal.call.session.TargetOptions;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

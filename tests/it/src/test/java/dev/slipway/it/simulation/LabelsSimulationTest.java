@@ -10,7 +10,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
+import dev.slipway.kubernetes.internal.step.planning.ClusterMetadata;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.HasMetadata;

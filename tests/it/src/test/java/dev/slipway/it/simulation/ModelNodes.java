@@ -27,7 +27,7 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.session.NodeRequests;
+import dev.slipway.kubernetes.internal.call.session.NodeRequests;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.EOFException;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.internal.takeover.Takeover;
+import dev.slipway.kubernetes.internal.engine.takeover.Takeover;
 import dev.slipway.testing.ApiServerExtension;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.slipway.kubernetes.internal.call;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
-import dev.slipway.kubernetes.internal.session.ApiServerError;
-import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.write.Request;
-import dev.slipway.kubernetes.internal.write.WriteAdmission;
+import dev.slipway.kubernetes.internal.call.session.ApiServerError;
+import dev.slipway.kubernetes.internal.call.session.ClusterRef;
+import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.write.Request;
+import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.List;

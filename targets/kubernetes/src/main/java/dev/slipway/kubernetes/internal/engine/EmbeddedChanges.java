@@ -5,7 +5,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.call.state.Entities;
 import java.util.List;
 
 /** Limits the updates of an embedded cluster, whose nodes can't change, to topics and users. */

@@ -4,7 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.kubernetes.internal.state.Unfinished;
+import dev.slipway.kubernetes.internal.call.state.Unfinished;
 import java.util.Optional;
 
 /**

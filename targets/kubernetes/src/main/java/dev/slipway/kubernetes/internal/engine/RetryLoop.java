@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.session.ApiServerError;
-import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import dev.slipway.kubernetes.internal.session.TransientErrors;
+import dev.slipway.kubernetes.internal.call.session.ApiServerError;
+import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.session.TransientErrors;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.Optional;

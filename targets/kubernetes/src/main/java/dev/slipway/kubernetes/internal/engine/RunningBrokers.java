@@ -5,11 +5,11 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.session.PagedList;
-import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.pods.PodHealth;
+import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.call.session.PagedList;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import java.util.List;
 
 /** The check with which a preview fails at once, instead of waiting for brokers that don't run. */

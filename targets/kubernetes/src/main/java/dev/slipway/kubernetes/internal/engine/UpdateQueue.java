@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.session.ClusterRef;
+import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -5,7 +5,7 @@ import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
-import dev.slipway.kubernetes.internal.stream.Dialer;
+import dev.slipway.kubernetes.internal.forward.stream.Dialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;

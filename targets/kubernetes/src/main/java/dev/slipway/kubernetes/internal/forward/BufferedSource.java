@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.kubernetes.internal.stream.ByteStream;
-import dev.slipway.kubernetes.internal.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

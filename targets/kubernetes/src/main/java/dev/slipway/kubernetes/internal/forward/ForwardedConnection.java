@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
-import dev.slipway.kubernetes.internal.stream.ByteStream;
-import dev.slipway.kubernetes.internal.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
 import java.io.IOException;
 import java.nio.channels.Channel;
 import java.time.Duration;

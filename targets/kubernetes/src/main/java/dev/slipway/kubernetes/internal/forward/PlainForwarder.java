@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.internal.stream.Dialer;
+import dev.slipway.kubernetes.internal.forward.stream.Dialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.kubernetes.internal.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
 import java.io.IOException;
 
 /**

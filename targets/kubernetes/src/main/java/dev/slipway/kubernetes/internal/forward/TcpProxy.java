@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.kubernetes.internal.stream.ByteStream;
+import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
 import java.io.IOException;
 
 /** Forwards bytes without changing them. */

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.compatibility.FormerPod;
-import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
-import dev.slipway.kubernetes.internal.image.MountedFiles;
-import dev.slipway.kubernetes.internal.image.NodeAgent;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.compatibility.FormerPod;
+import dev.slipway.kubernetes.internal.render.image.DynamicConfigParts;
+import dev.slipway.kubernetes.internal.render.image.MountedFiles;
+import dev.slipway.kubernetes.internal.render.image.NodeAgent;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.internal.render.Contributions.Part;
 import dev.slipway.kubernetes.internal.render.FieldConflicts.Claim;
 import dev.slipway.kubernetes.mesh.RenderedObjects;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.compatibility.FormerPod;
+import dev.slipway.kubernetes.internal.render.compatibility.FormerPod;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
-import dev.slipway.kubernetes.internal.compatibility.StartDefaults;
-import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.render.image.DynamicConfigParts;
+import dev.slipway.kubernetes.internal.render.compatibility.StartDefaults;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;

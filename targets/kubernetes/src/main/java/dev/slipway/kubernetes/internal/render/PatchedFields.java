@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.image.PatchRecord;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
-import dev.slipway.kubernetes.internal.library.JsonTrees;
+import dev.slipway.kubernetes.internal.render.image.PatchRecord;
+import dev.slipway.kubernetes.internal.change.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.render.library.JsonTrees;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
 import dev.slipway.core.model.NodeRequirement;
-import dev.slipway.kubernetes.internal.image.RackLookup;
-import dev.slipway.kubernetes.internal.image.Workload;
-import dev.slipway.kubernetes.internal.template.PodTemplates;
+import dev.slipway.kubernetes.internal.render.image.RackLookup;
+import dev.slipway.kubernetes.internal.render.image.Workload;
+import dev.slipway.kubernetes.internal.render.template.PodTemplates;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Toleration;

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.render;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
+import dev.slipway.kubernetes.internal.render.image.KafkaEntrypoint;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;

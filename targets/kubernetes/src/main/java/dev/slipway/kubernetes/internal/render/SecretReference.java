@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.render.image.SecretData;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.render;
 
 import dev.slipway.core.model.StorageSpec;
-import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.RenderContext;

@@ -4,9 +4,9 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.listener.RetainedServicePorts;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.step.listener.RetainedServicePorts;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.listener.LoadBalancerAwaiter;
-import dev.slipway.kubernetes.internal.listener.Routes;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.step.listener.LoadBalancerAwaiter;
+import dev.slipway.kubernetes.internal.step.listener.Routes;
 
 /** Waits until the routes are accepted, and the load balancers behind DNS names have addresses. */
 final class AwaitExposures implements DeploymentStep {

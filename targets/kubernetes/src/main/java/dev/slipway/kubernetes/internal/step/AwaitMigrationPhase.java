@@ -5,8 +5,8 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.change.NotCompared;
-import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.changeset.NotCompared;
+import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 
 /**
  * Waits until a phase of a migration to KRaft is complete: the metadata is as expected, and the

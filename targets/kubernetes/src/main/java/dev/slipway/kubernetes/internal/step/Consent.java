@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeSet;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.state.StateValues;
 import java.util.Optional;
 
 /**

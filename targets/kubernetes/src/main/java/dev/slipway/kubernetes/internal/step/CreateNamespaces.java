@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.List;
 
 /** Creates the namespaces of the cluster. */

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.Permission;
-import dev.slipway.kubernetes.internal.write.Effect;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.write.Effect;
 import java.util.List;
 import java.util.Set;
 

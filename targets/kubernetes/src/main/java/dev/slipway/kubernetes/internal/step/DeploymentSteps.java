@@ -1,15 +1,15 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.change.ChangeItem;
-import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.change.NotCompared;
-import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeSet;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.call.changeset.NotCompared;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
-import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.internal.session.RequestExecutor;
-import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.call.write.Acceptance;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.replica.DrainMoves;
+import dev.slipway.kubernetes.internal.step.replica.DrainMoves;
 
 /**
  * Ends the reassignments that {@link CancelDrain} has left, now that all brokers run. It comes

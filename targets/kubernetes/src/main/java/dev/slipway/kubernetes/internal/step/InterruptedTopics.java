@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.BrokerPlan;
-import dev.slipway.kubernetes.internal.change.ChangeRisk;
-import dev.slipway.kubernetes.internal.change.NotCompared;
-import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
+import dev.slipway.kubernetes.internal.call.changeset.NotCompared;
+import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

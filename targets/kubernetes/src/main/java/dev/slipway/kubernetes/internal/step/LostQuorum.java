@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import java.time.Duration;
 
 /**

@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.difference.MeshMigration;
-import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.step.difference.MeshMigration;
+import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.render.SecretSource;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.MeshReport;

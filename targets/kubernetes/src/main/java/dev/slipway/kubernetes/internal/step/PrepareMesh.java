@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import java.util.List;
 
 /**

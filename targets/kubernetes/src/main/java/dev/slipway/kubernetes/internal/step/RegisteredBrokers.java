@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,14 +5,14 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.change.ChangeItem;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.FactsReader;
-import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.session.PagedList;
-import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.call.observe.FactsReader;
+import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.call.session.PagedList;
+import dev.slipway.kubernetes.internal.call.write.Acceptance;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deletes the {@linkplain dev.slipway.kubernetes.internal.apply.UnboundClaims claims that were
+ * Deletes the {@linkplain dev.slipway.kubernetes.internal.step.apply.UnboundClaims claims that were
  * never bound}, with their pods and StatefulSets. Later steps create them with the specified
  * storage.
  */

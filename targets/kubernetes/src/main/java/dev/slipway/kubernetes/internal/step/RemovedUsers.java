@@ -4,10 +4,10 @@ import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.credential.CredentialStore;
-import dev.slipway.kubernetes.internal.session.StateStore;
-import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.call.credential.CredentialStore;
+import dev.slipway.kubernetes.internal.call.session.StateStore;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.state.StateField;
 import java.time.Instant;
 import java.util.Set;
 

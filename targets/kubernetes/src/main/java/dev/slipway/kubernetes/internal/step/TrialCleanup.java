@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.kubernetes.internal.apply.ProvisionedVolumes;
-import dev.slipway.kubernetes.internal.apply.VolumeMove;
-import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.session.Permission;
-import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.step.apply.ProvisionedVolumes;
+import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
+import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.apply.MetadataPatches;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.step.apply.MetadataPatches;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.List;
 
 /**

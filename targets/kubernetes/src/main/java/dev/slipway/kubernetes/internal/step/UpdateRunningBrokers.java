@@ -4,10 +4,10 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.replica.DrainMoves;
-import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
-import dev.slipway.kubernetes.internal.setting.EarlyChanges;
+import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.step.replica.DrainMoves;
+import dev.slipway.kubernetes.internal.step.replica.ReplicationThrottle;
+import dev.slipway.kubernetes.internal.step.setting.EarlyChanges;
 
 /**
  * Changes topics and dynamic settings early if a node isn't ready. The later steps wait for all

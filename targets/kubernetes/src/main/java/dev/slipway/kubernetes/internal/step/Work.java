@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.change.ChangeItem;
-import dev.slipway.kubernetes.internal.change.ChangeRisk;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
+import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.kubernetes.internal.pods.WaitingBroker;
+import dev.slipway.kubernetes.internal.call.pods.WaitingBroker;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

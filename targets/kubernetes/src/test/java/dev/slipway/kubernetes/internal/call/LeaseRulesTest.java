@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.kubernetes.internal.session.LeaseRenewals;
+import dev.slipway.kubernetes.internal.call.session.LeaseRenewals;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;

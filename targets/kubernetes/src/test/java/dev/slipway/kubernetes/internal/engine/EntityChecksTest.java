@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.refusal;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.combined;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.plan;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.refusal;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
@@ -19,12 +19,12 @@ import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.difference.TestClusters;
-import dev.slipway.kubernetes.internal.state.StateValues;
-import dev.slipway.kubernetes.internal.write.HandChanges;
-import dev.slipway.kubernetes.internal.write.Request;
-import dev.slipway.kubernetes.internal.write.TestWriters;
-import dev.slipway.kubernetes.internal.write.WriteAdmission;
+import dev.slipway.kubernetes.internal.step.difference.TestClusters;
+import dev.slipway.kubernetes.internal.call.state.StateValues;
+import dev.slipway.kubernetes.internal.call.write.HandChanges;
+import dev.slipway.kubernetes.internal.call.write.Request;
+import dev.slipway.kubernetes.internal.call.write.TestWriters;
+import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.kraft;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.combined;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.kraft;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.with;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
-import dev.slipway.kubernetes.internal.state.Unfinished;
+import dev.slipway.kubernetes.internal.call.state.Unfinished;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.combined;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.plan;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.Delta;
@@ -10,7 +10,7 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.write.Effect;
+import dev.slipway.kubernetes.internal.call.write.Effect;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import static dev.slipway.kubernetes.internal.forward.TestClients.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.internal.access.Until;
+import dev.slipway.kubernetes.internal.call.access.Until;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;

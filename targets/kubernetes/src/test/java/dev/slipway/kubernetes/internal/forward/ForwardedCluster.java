@@ -7,7 +7,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.kubernetes.internal.access.Until;
+import dev.slipway.kubernetes.internal.call.access.Until;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.internal.access.Until;
-import dev.slipway.kubernetes.internal.stream.Dialer;
+import dev.slipway.kubernetes.internal.call.access.Until;
+import dev.slipway.kubernetes.internal.forward.stream.Dialer;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

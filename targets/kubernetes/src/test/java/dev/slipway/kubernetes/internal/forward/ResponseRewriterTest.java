@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.internal.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.kubernetes.internal.stream.ByteStream;
-import dev.slipway.kubernetes.internal.stream.Dialer;
-import dev.slipway.kubernetes.internal.stream.SocketStream;
+import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
+import dev.slipway.kubernetes.internal.forward.stream.Dialer;
+import dev.slipway.kubernetes.internal.forward.stream.SocketStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

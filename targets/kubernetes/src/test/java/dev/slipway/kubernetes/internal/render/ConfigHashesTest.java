@@ -10,7 +10,7 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

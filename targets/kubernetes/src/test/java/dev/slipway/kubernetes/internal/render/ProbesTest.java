@@ -3,10 +3,10 @@ package dev.slipway.kubernetes.internal.render;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.kubernetes.internal.access.Until;
-import dev.slipway.kubernetes.internal.image.ContainerLayout;
-import dev.slipway.kubernetes.internal.image.NodeAgent;
-import dev.slipway.kubernetes.internal.image.Probes;
+import dev.slipway.kubernetes.internal.call.access.Until;
+import dev.slipway.kubernetes.internal.render.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.render.image.NodeAgent;
+import dev.slipway.kubernetes.internal.render.image.Probes;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

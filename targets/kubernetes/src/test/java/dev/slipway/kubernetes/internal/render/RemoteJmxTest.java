@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.kubernetes.internal.compatibility.FormerPod;
-import dev.slipway.kubernetes.internal.image.ContainerLayout;
-import dev.slipway.kubernetes.internal.image.RemoteJmx;
-import dev.slipway.kubernetes.internal.image.StartScript;
+import dev.slipway.kubernetes.internal.render.compatibility.FormerPod;
+import dev.slipway.kubernetes.internal.render.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.render.image.RemoteJmx;
+import dev.slipway.kubernetes.internal.render.image.StartScript;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.Plaintext.Met;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.StrangerPod.Target;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;

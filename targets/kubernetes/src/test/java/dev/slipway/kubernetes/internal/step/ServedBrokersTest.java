@@ -1,18 +1,18 @@
 package dev.slipway.kubernetes.internal.step;
 
-import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.find;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.running;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.unready;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.without;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.withoutVolumes;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.difference;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.find;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.running;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.unready;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.without;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.withoutVolumes;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.image.NodeAgent;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.render.image.NodeAgent;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

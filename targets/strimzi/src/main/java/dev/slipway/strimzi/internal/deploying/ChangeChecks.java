@@ -11,7 +11,7 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.strimzi.internal.rendering.NodeRenderer;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;

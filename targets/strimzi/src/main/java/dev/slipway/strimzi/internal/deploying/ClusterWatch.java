@@ -3,7 +3,7 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.pods.Informers;
+import dev.slipway.kubernetes.internal.call.pods.Informers;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;

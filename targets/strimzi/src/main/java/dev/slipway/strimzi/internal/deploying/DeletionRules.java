@@ -3,7 +3,7 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.call.write.Acceptance;
 import dev.slipway.strimzi.internal.resource.Kind;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;

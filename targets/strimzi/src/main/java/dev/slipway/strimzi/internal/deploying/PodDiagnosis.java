@@ -2,12 +2,12 @@ package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
-import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
-import dev.slipway.kubernetes.internal.pods.MissingStorageClass;
-import dev.slipway.kubernetes.internal.pods.PodFailure;
-import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.internal.pods.PodLog;
-import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.call.pods.LogErrorDiagnosis;
+import dev.slipway.kubernetes.internal.call.pods.MissingStorageClass;
+import dev.slipway.kubernetes.internal.call.pods.PodFailure;
+import dev.slipway.kubernetes.internal.call.pods.PodHealth;
+import dev.slipway.kubernetes.internal.call.pods.PodLog;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -6,7 +6,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.observe.StorageReader;
+import dev.slipway.kubernetes.internal.call.observe.StorageReader;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -2,8 +2,8 @@ package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.kubernetes.internal.change.ChangeRisk;
-import dev.slipway.kubernetes.internal.review.ReusedNames;
+import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
+import dev.slipway.kubernetes.internal.engine.review.ReusedNames;
 import dev.slipway.strimzi.internal.rendering.UserRenderer;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;

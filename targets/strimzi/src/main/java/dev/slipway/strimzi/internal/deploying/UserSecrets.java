@@ -1,6 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;

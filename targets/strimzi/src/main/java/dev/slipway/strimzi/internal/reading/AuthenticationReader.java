@@ -4,7 +4,7 @@ import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.OAuthSpec;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

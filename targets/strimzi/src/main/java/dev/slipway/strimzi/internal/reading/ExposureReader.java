@@ -8,7 +8,7 @@ import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.exposure.TlsPassthrough;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.strimzi.internal.rendering.ListenerRenderer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.verify.internal.existing.SettingImpacts;
 import java.util.Comparator;
 import java.util.List;

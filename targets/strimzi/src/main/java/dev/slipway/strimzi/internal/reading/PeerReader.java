@@ -4,7 +4,7 @@ import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.network.NetworkPeers;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

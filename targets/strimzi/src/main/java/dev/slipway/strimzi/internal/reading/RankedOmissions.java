@@ -4,7 +4,7 @@ import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.verify.internal.existing.Omissions;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;

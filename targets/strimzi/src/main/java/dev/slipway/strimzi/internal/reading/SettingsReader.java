@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.TopicSpec;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.IgnoredSettings;
 import dev.slipway.verify.internal.existing.SettingCorrections;

@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.StorageSpec;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.strimzi.internal.resource.Json;
 import java.nio.file.Path;
 

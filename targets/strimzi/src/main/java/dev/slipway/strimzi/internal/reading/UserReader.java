@@ -8,7 +8,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.strimzi.internal.rendering.UserRenderer;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.verify.internal.existing.AclFormats;

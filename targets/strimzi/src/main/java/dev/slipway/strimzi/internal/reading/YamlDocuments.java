@@ -8,7 +8,7 @@ import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.internal.yaml.YamlEvents;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import dev.slipway.strimzi.internal.reading.YamlNodes.Size;
 import java.io.IOException;
 import java.nio.file.Path;

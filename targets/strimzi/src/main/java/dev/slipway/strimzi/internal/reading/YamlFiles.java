@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.UserText;
-import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.render.template.Field;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

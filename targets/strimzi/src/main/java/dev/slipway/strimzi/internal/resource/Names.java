@@ -4,7 +4,7 @@ import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -24,7 +24,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.kubernetes.internal.label.InternalLabels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.strimzi.Specs;

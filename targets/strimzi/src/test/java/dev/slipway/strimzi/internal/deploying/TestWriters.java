@@ -1,8 +1,8 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import dev.slipway.kubernetes.internal.write.Request;
-import dev.slipway.kubernetes.internal.write.WriteAdmission;
+import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.call.write.Request;
+import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** Creates writers for tests of classes that run within a call. */

@@ -1,5 +1,0 @@
-/** Applies objects to the cluster, expands volumes, and finds the claims to replace. */
-@NullMarked
-package dev.slipway.kubernetes.internal.apply;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Waits until pods are ready, and finds out why they aren't. */
-@NullMarked
-package dev.slipway.kubernetes.internal.await;
-
-import org.jspecify.annotations.NullMarked;

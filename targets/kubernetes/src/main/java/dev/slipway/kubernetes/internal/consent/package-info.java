@@ -1,7 +1,0 @@
-/**
- * Decides which changes a caller has asked for, and for which an interrupted call has an approval.
- */
-@NullMarked
-package dev.slipway.kubernetes.internal.consent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands, scripts, probes and files that run the servers of the official images. */
-@NullMarked
-package dev.slipway.kubernetes.internal.image;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Comparisons of JSON documents. */
-@NullMarked
-package dev.slipway.kubernetes.internal.json;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/** The labels and annotations that are no part of the API. */
-@API(
-    status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.bitnami.*", "dev.slipway.strimzi.*"})
-@NullMarked
-package dev.slipway.kubernetes.internal.label;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

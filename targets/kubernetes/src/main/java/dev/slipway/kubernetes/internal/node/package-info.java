@@ -1,5 +1,0 @@
-/** Single nodes of a running cluster, which tests can stop and start. */
-@NullMarked
-package dev.slipway.kubernetes.internal.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Applies a JSON Patch to a rendered object, and checks the result. */
-@NullMarked
-package dev.slipway.kubernetes.internal.patch;
-
-import org.jspecify.annotations.NullMarked;

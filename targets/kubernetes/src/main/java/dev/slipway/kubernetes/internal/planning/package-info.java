@@ -1,5 +1,0 @@
-/** Plans the stages of a deployment and renders the objects of each. */
-@NullMarked
-package dev.slipway.kubernetes.internal.planning;
-
-import org.jspecify.annotations.NullMarked;

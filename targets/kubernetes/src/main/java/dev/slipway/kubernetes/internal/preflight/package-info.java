@@ -1,9 +1,0 @@
-/** Checks before a deployment whether its changes are possible. */
-@API(
-    status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.strimzi.*"})
-@NullMarked
-package dev.slipway.kubernetes.internal.preflight;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

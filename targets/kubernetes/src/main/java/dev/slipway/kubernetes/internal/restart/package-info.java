@@ -1,7 +1,0 @@
-/**
- * Restarts pods whose configuration has changed, as far as the quorum and the replicas allow it.
- */
-@NullMarked
-package dev.slipway.kubernetes.internal.restart;
-
-import org.jspecify.annotations.NullMarked;
