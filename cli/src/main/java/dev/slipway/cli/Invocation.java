@@ -13,7 +13,7 @@ import picocli.CommandLine.ParseResult;
  */
 record Invocation(
     ParseResult parsed,
-    Streams streams,
+    StandardStreams streams,
     Cancellation cancellation,
     SpecJson json,
     CommandSpelling spelling) {

@@ -13,7 +13,7 @@ public final class Main {
     Cancellation cancellation = Cancellation.onShutdown();
     ExitCode code;
     try {
-      code = new SlipwayCommand(Streams.standard(), cancellation).run(arguments);
+      code = new SlipwayCommand(StandardStreams.standard(), cancellation).run(arguments);
     } finally {
       cancellation.finish();
     }

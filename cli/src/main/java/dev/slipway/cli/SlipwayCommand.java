@@ -38,15 +38,15 @@ final class SlipwayCommand {
           "delete",
           "completion");
 
-  private final Streams streams;
+  private final StandardStreams streams;
   private final Cancellation cancellation;
   private final Connection.Factory connections;
 
-  SlipwayCommand(Streams streams, Cancellation cancellation) {
+  SlipwayCommand(StandardStreams streams, Cancellation cancellation) {
     this(streams, cancellation, Connection::ofEnvironment);
   }
 
-  SlipwayCommand(Streams streams, Cancellation cancellation, Connection.Factory connections) {
+  SlipwayCommand(StandardStreams streams, Cancellation cancellation, Connection.Factory connections) {
     this.streams = streams;
     this.cancellation = cancellation;
     this.connections = connections;

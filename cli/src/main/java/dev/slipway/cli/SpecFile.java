@@ -65,7 +65,7 @@ record SpecFile(String name, SpecDocument document) {
     return file;
   }
 
-  static String input(Streams streams) {
+  static String input(StandardStreams streams) {
     try {
       byte[] bytes = streams.in().readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {

@@ -217,7 +217,7 @@ class CommandTest {
             Invocation call =
                 new Invocation(
                     parsed,
-                    Streams.standard(),
+                    StandardStreams.standard(),
                     new Cancellation(),
                     SpecJson.create(),
                     new CommandSpelling(parsed));

@@ -6,7 +6,7 @@ import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.restore.RestoreAdmission;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -69,7 +69,7 @@ final class BackupClientFactory {
         ClientSource.in(settings)
             .map(source -> KafkaRequests.of(source.open(Admin.class)))
             .orElseGet(() -> KafkaRequests.open(settings))
-            .eachWithin(Timeout.adaptive(Duration.ofMinutes(1)));
+            .eachWithin(WaitLimit.adaptive(Duration.ofMinutes(1)));
     return admission.map(opened::subjectTo).orElse(opened);
   }
 

@@ -98,7 +98,7 @@ final class RestoredTopicSettings {
    *
    * @param topics the topics of the backup that exist
    */
-  Map<String, List<Retention>> finalRetention(List<String> topics) {
+  Map<String, List<TopicRetention>> finalRetention(List<String> topics) {
     Map<String, String> keeping = temporary();
     Map<String, Map<String, String>> own = new HashMap<>(existing);
     own.keySet().retainAll(topics);
@@ -113,11 +113,11 @@ final class RestoredTopicSettings {
             .ofEachBroker().stream()
                 .map(broker -> BrokerSettings.afterRestore(broker, snapshot.brokerSettings()))
                 .toList();
-    Map<String, List<Retention>> retention = new HashMap<>();
+    Map<String, List<TopicRetention>> retention = new HashMap<>();
     for (Topic topic : snapshot.topics()) {
       Map<String, String> settings = own.getOrDefault(topic.name(), topic.settings());
       retention.put(
-          topic.name(), brokers.stream().map(broker -> Retention.of(settings, broker)).toList());
+          topic.name(), brokers.stream().map(broker -> TopicRetention.of(settings, broker)).toList());
     }
     return retention;
   }
@@ -155,8 +155,8 @@ final class RestoredTopicSettings {
       }
       brokers.stream()
           .flatMap(broker ->
-              Retention.of(own, broker)
-                  .warning(topic.name(), Retention.of(topic, snapshot), records, Instant.now())
+              TopicRetention.of(own, broker)
+                  .warning(topic.name(), TopicRetention.of(topic, snapshot), records, Instant.now())
                   .stream())
           .findFirst()
           .ifPresent(notes::add);

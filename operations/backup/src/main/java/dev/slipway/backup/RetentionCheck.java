@@ -18,15 +18,15 @@ import java.util.function.ToLongFunction;
  * @param retention the retention that each topic will have on each broker
  */
 record RetentionCheck(
-    ClusterSnapshot snapshot, Map<String, List<Retention>> retention, Instant now) {
+    ClusterSnapshot snapshot, Map<String, List<TopicRetention>> retention, Instant now) {
   private static final int MAX_TOPICS = 20;
 
   /** Returns the oldest timestamp that is kept, for each topic whose records can expire. */
   Map<String, Long> minTimestamps() {
     Map<String, Long> timestamps = new HashMap<>();
     for (Topic topic : snapshot.topics()) {
-      long millis = min(topic, Retention::millis);
-      if (hasOffsets(topic) && millis != Retention.UNLIMITED) {
+      long millis = min(topic, TopicRetention::millis);
+      if (hasOffsets(topic) && millis != TopicRetention.UNLIMITED) {
         timestamps.put(topic.name(), now.toEpochMilli() - millis);
       }
     }
@@ -55,12 +55,12 @@ record RetentionCheck(
   private Optional<String> loss(Topic topic, Set<String> expired) {
     if (expired.contains(topic.name())) {
       return Optional.of(
-          "all records are older than its retention.ms of " + min(topic, Retention::millis));
+          "all records are older than its retention.ms of " + min(topic, TopicRetention::millis));
     }
-    if (hasOffsets(topic) && min(topic, Retention::bytes) == 0) {
+    if (hasOffsets(topic) && min(topic, TopicRetention::bytes) == 0) {
       return Optional.of("its retention.bytes of 0 keeps no record");
     }
-    Retention original = Retention.of(topic, snapshot);
+    TopicRetention original = TopicRetention.of(topic, snapshot);
     return onBrokers(topic).stream()
         .flatMap(own -> own.stricterThan(original).stream())
         .findFirst()
@@ -71,11 +71,11 @@ record RetentionCheck(
     return topic.partitions().stream().anyMatch(range -> range.first() < range.end());
   }
 
-  private long min(Topic topic, ToLongFunction<Retention> limit) {
+  private long min(Topic topic, ToLongFunction<TopicRetention> limit) {
     return onBrokers(topic).stream().mapToLong(limit).min().orElseThrow();
   }
 
-  private List<Retention> onBrokers(Topic topic) {
+  private List<TopicRetention> onBrokers(Topic topic) {
     return retention.getOrDefault(topic.name(), List.of());
   }
 }

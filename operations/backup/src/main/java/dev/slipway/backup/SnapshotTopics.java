@@ -289,7 +289,7 @@ final class SnapshotTopics {
    * Kafka reports a retention from {@code log.retention.hours} as its default.
    */
   static boolean isStored(ConfigEntry entry) {
-    String byDefault = Retention.DEFAULTS.get(entry.name());
+    String byDefault = TopicRetention.DEFAULTS.get(entry.name());
     return TopicReader.isOwn(entry)
         || (byDefault != null
             && (entry.source() != ConfigSource.DEFAULT_CONFIG || !byDefault.equals(entry.value())));

@@ -83,7 +83,7 @@ final class TopicRestorer {
   }
 
   /** Returns the retention that each topic will have on each broker. Nothing is changed. */
-  Map<String, List<Retention>> finalRetention(Start start) {
+  Map<String, List<TopicRetention>> finalRetention(Start start) {
     return settings.finalRetention(existing(start));
   }
 

@@ -12,7 +12,7 @@ import dev.slipway.core.problem.BackupException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.nio.file.Path;
@@ -195,8 +195,8 @@ class RestoreIntoSpecificationTest {
                     .user("intern", user -> user.consume("*"))
                     .user("former", user -> user.authentication(Authentication.NONE).admin(true)))
             .deployTo(target)) {
-      Permissions.allowAll(kafka.clientSettings(), "foreign");
-      Permissions.allowAll(kafka.clientSettings(), "*");
+      KafkaPermissions.allowAll(kafka.clientSettings(), "foreign");
+      KafkaPermissions.allowAll(kafka.clientSettings(), "*");
       kafka.backup().to(folder);
     }
 
@@ -206,11 +206,11 @@ class RestoreIntoSpecificationTest {
               "ACLs and quotas of User:*, User:ANONYMOUS, User:billing, User:intern were not restored",
               "restored ACLs and quotas of unmanaged principals: User:foreign");
 
-      Until.met(() -> Permissions.principals(kafka.clientSettings()).contains("User:foreign"));
-      assertThat(Permissions.principals(kafka.clientSettings()))
+      Until.met(() -> KafkaPermissions.principals(kafka.clientSettings()).contains("User:foreign"));
+      assertThat(KafkaPermissions.principals(kafka.clientSettings()))
           .containsOnly("User:billing", "User:foreign");
-      assertThat(Permissions.quotas(kafka.clientSettings())).isEmpty();
-      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing"));
+      assertThat(KafkaPermissions.quotas(kafka.clientSettings())).isEmpty();
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing"));
     }
   }
 

@@ -220,8 +220,8 @@ class RestoreRulesTest {
     "compact, log.retention.ms, 0, 0"
   })
   void warnsOfRecordsThatRetentionDeletes(String policy, String setting, String value, int notes) {
-    Retention retention =
-        Retention.of(
+    TopicRetention retention =
+        TopicRetention.of(
             Map.of(),
             config(
                 ConfigSource.DEFAULT_CONFIG, Map.of("log.cleanup.policy", policy, setting, value)));
@@ -261,7 +261,7 @@ class RestoreRulesTest {
     records.add(new TopicPartition("orders", 1), Long.MAX_VALUE, 15);
 
     Optional<String> warning =
-        Retention.of(Map.of(key, value), new Config(List.of()))
+        TopicRetention.of(Map.of(key, value), new Config(List.of()))
             .warning("orders", retention(Map.of(key, original)), records, Instant.now());
 
     if (expected == null) {
@@ -271,12 +271,12 @@ class RestoreRulesTest {
     }
   }
 
-  private static Retention retention(Map<String, String> own) {
-    return Retention.of(own, new Config(List.of()));
+  private static TopicRetention retention(Map<String, String> own) {
+    return TopicRetention.of(own, new Config(List.of()));
   }
 
   private static RetentionCheck check(
-      Map<String, String> ofTopic, Map<String, String> ofBrokers, Retention... brokers) {
+      Map<String, String> ofTopic, Map<String, String> ofBrokers, TopicRetention... brokers) {
     ClusterSnapshot snapshot =
         new ClusterSnapshot(
             1,
@@ -309,8 +309,8 @@ class RestoreRulesTest {
 
   @Test
   void refusesRetentionThatIsStricterOnAnyBroker() {
-    Retention five = retention(Map.of("retention.ms", "5"));
-    Retention six = retention(Map.of("retention.ms", "6"));
+    TopicRetention five = retention(Map.of("retention.ms", "5"));
+    TopicRetention six = retention(Map.of("retention.ms", "6"));
 
     check(Map.of("retention.ms", "5"), Map.of(), six, five).require(Set.of());
     // Backups of early versions have an inherited retention only as a setting of the brokers.
@@ -325,7 +325,7 @@ class RestoreRulesTest {
   void refusesRetentionThatDeletesAllRecords() {
     Map<String, String> five = Map.of("retention.ms", "5");
     Map<String, String> noBytes = Map.of("retention.bytes", "0");
-    Retention unlimited = retention(Map.of("retention.ms", "-1"));
+    TopicRetention unlimited = retention(Map.of("retention.ms", "-1"));
     RetentionCheck byTime = check(five, Map.of(), unlimited, retention(five));
     RetentionCheck bySize = check(noBytes, Map.of(), retention(noBytes));
 
@@ -344,7 +344,7 @@ class RestoreRulesTest {
         BrokerSettings.afterRestore(
             config(source, Map.of("log.retention.ms", "5")), Map.of("log.retention.ms", "9"));
 
-    assertThat(Retention.of(Map.of(), broker).millis()).isEqualTo(millis);
+    assertThat(TopicRetention.of(Map.of(), broker).millis()).isEqualTo(millis);
   }
 
   @ParameterizedTest

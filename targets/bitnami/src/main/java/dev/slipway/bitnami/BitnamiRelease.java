@@ -2,7 +2,7 @@ package dev.slipway.bitnami;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.planning.Planner;
@@ -47,7 +47,7 @@ import java.util.function.Supplier;
  * <p>Objects are immutable: each option returns a copy.
  */
 public final class BitnamiRelease {
-  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(5));
+  private static final WaitLimit READY_LIMIT = WaitLimit.adaptive(Duration.ofMinutes(5));
 
   private final TargetOptions options;
   private final Release release;

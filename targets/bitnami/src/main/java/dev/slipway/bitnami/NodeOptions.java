@@ -8,7 +8,7 @@ import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.kubernetes.internal.render.library.JsonTrees;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.kubernetes.internal.render.template.PodTemplateReader;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -83,9 +83,9 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
 
   /** Sets the options, and lists all other fields of the pod template as omissions. */
   void addTo(NodeSpec.Builder<?> spec) {
-    Field template = Field.root(JsonTrees.of(ofUser()), node -> "");
-    Field pod = template.get("spec");
-    Field container = pod.get("containers").items().get(0);
+    ResourceField template = ResourceField.root(JsonTrees.of(ofUser()), node -> "");
+    ResourceField pod = template.get("spec");
+    ResourceField container = pod.get("containers").items().get(0);
     PodTemplateReader reader =
         new PodTemplateReader(
             template.get("metadata"),
@@ -102,7 +102,7 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
             container.get("image"),
             pod.get("serviceAccount"),
             pod.get("serviceAccountName"))
-        .forEach(Field::skip);
+        .forEach(ResourceField::skip);
     omit(pod.unread());
   }
 
@@ -127,9 +127,9 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
     return template;
   }
 
-  private void omit(List<Field> fields) {
+  private void omit(List<ResourceField> fields) {
     Set<String> replaced = new TreeSet<>();
-    for (Field field : fields) {
+    for (ResourceField field : fields) {
       String path = field.path().replaceFirst("^spec\\.(containers\\[0]\\.)?", "");
       if (path.matches("tolerations(\\[\\d+])?")) {
         findings.refuse(
@@ -280,11 +280,11 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
   }
 
   private dev.slipway.core.model.PodSpec pod(
-      dev.slipway.core.model.PodSpec.Builder pod, Field template, Field container) {
+      dev.slipway.core.model.PodSpec.Builder pod, ResourceField template, ResourceField container) {
     dataTemplate()
         .forEach(
             claim -> ofUser(claim.getMetadata().getAnnotations()).forEach(pod::claimAnnotation));
-    for (Field owner : List.of(template, container)) {
+    for (ResourceField owner : List.of(template, container)) {
       owner.get("securityContext", "runAsUser").skip();
       owner.get("securityContext", "fsGroup").skip();
     }

@@ -8,7 +8,7 @@ import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.TimeLimit;
@@ -134,7 +134,7 @@ record ReleaseKafka(
     boolean usesKraft = brokers.hasRole("broker");
     Map<String, Object> config = new HashMap<>(client);
     config.put("default.api.timeout.ms", TimeLimit.millis(RESPONSE));
-    try (KafkaRequests kafka = KafkaRequests.open(config).eachWithin(Timeout.exact(RESPONSE))) {
+    try (KafkaRequests kafka = KafkaRequests.open(config).eachWithin(WaitLimit.exact(RESPONSE))) {
       Map<String, BrokerSettings> settings = new TreeMap<>();
       Map<ConfigResource, Config> configs =
           kafka.await(

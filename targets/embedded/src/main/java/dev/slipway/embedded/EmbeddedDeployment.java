@@ -8,7 +8,7 @@ import dev.slipway.core.internal.page.LazyPage;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.update.UpdatableCluster;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -119,7 +119,7 @@ public final class EmbeddedDeployment implements Deployment {
   }
 
   synchronized void allowUpdates(
-      Supplier<TargetFacts> facts, Timeout limit, Supplier<ClusterData> data) {
+      Supplier<TargetFacts> facts, WaitLimit limit, Supplier<ClusterData> data) {
     updates = Optional.of(() -> new EmbeddedEntities(this, facts.get(), limit, data.get()));
   }
 

@@ -7,7 +7,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.StoredUsers;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.update.UpdatableCluster;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.RemovedCertificate;
@@ -26,14 +26,14 @@ final class EmbeddedEntities implements UpdatableCluster {
 
   private final EmbeddedDeployment deployment;
   private final TargetFacts facts;
-  private final Timeout limit;
+  private final WaitLimit limit;
   private final ClusterData data;
 
   /** The record isn't stored, since each start creates another CA. */
   private Set<RemovedCertificate> removedCertificates = Set.of();
 
   EmbeddedEntities(
-      EmbeddedDeployment deployment, TargetFacts facts, Timeout limit, ClusterData data) {
+      EmbeddedDeployment deployment, TargetFacts facts, WaitLimit limit, ClusterData data) {
     this.deployment = deployment;
     this.facts = facts;
     this.limit = limit;
@@ -51,7 +51,7 @@ final class EmbeddedEntities implements UpdatableCluster {
   }
 
   @Override
-  public Timeout limit() {
+  public WaitLimit limit() {
     return limit;
   }
 

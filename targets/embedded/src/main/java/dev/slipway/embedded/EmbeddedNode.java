@@ -5,7 +5,7 @@ import dev.slipway.core.internal.protocol.FourLetterWord;
 import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.ServerPlan;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedNode implements ClusterNode {
   private final NodeDescriptor node;
   private final NodeProcessSupervisor host;
-  private final Timeout limit;
+  private final WaitLimit limit;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile State state;
 
@@ -48,7 +48,7 @@ public final class EmbeddedNode implements ClusterNode {
   private volatile boolean starting;
 
   /** Creates a node in the given state. */
-  EmbeddedNode(NodeDescriptor node, NodeProcessSupervisor host, State state, Timeout limit) {
+  EmbeddedNode(NodeDescriptor node, NodeProcessSupervisor host, State state, WaitLimit limit) {
     this.node = node;
     this.host = host;
     this.state = state;

@@ -1,7 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.DataSize;
@@ -29,7 +29,7 @@ record EmbeddedOptions(
     Optional<Path> data,
     Optional<Path> cache,
     Set<Feature> ignored,
-    Timeout limit,
+    WaitLimit limit,
     ClassDataArchiveMode archive,
     Optional<DataSize> directMemory,
     Optional<Duration> reuse,
@@ -44,7 +44,7 @@ record EmbeddedOptions(
     List<Path> servers,
     Optional<String> kafkaVersion,
     Optional<ContainerAccess> containers) {
-  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(2));
+  private static final WaitLimit READY_LIMIT = WaitLimit.adaptive(Duration.ofMinutes(2));
 
   EmbeddedOptions {
     ignored = Set.copyOf(ignored);
@@ -147,7 +147,7 @@ record EmbeddedOptions(
     Optional<Path> data;
     Optional<Path> cache;
     Set<Feature> ignored;
-    Timeout limit;
+    WaitLimit limit;
     ClassDataArchiveMode archive;
     Optional<DataSize> directMemory;
     Optional<Duration> reuse;

@@ -1,11 +1,11 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.time.Stopwatch;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
@@ -41,9 +41,9 @@ final class EmbeddedRehearsals {
       return EmbeddedRehearsals.run(
           migration,
           metadata,
-          EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
+          EmbeddedOptions.unspecified(ClassDataArchiveMode.of(RunSettings.ofProcess()))
               .with(draft -> {
-                draft.limit = Timeout.exact(limit.limit());
+                draft.limit = WaitLimit.exact(limit.limit());
                 draft.startsWarm = false;
               }));
     }

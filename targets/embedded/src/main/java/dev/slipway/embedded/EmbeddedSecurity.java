@@ -8,7 +8,7 @@ import dev.slipway.core.internal.security.CertificateReloader;
 import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.StoredUsers;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -31,7 +31,7 @@ import java.util.Optional;
  * credentials of clients.
  */
 record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
-  private static final Timeout RENEWAL_LIMIT = Timeout.adaptive(Duration.ofMinutes(1));
+  private static final WaitLimit RENEWAL_LIMIT = WaitLimit.adaptive(Duration.ofMinutes(1));
 
   static Optional<EmbeddedSecurity> of(ClusterPlan cluster) {
     return SecurityPlan.of(cluster).map(EmbeddedSecurity::new);

@@ -2,13 +2,13 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.Rehearsal;
@@ -80,10 +80,10 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    *     that {@link #withoutArchive()} lists
    */
   public static EmbeddedTarget create() {
-    return create(Configuration.ofProcess());
+    return create(RunSettings.ofProcess());
   }
 
-  static EmbeddedTarget create(Configuration configuration) {
+  static EmbeddedTarget create(RunSettings configuration) {
     EmbeddedTarget target =
         new EmbeddedTarget(EmbeddedOptions.unspecified(ClassDataArchiveMode.of(configuration)));
     String servers = configuration.value(ConfigurationProperty.SERVERS);
@@ -277,7 +277,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @CheckReturnValue
   public EmbeddedTarget readyWithin(Duration limit) {
-    return with(draft -> draft.limit = Timeout.exact(TimeLimit.positive("readyWithin", limit)));
+    return with(draft -> draft.limit = WaitLimit.exact(TimeLimit.positive("readyWithin", limit)));
   }
 
   /**

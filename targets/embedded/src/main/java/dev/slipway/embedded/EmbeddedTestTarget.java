@@ -1,6 +1,6 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
@@ -37,7 +37,7 @@ record EmbeddedTestTarget(EmbeddedTarget target) implements TestTarget {
 
     @Override
     public TestTarget open(TestRun run) {
-      Configuration configuration = Configuration.ofTestRun(run::setting);
+      RunSettings configuration = RunSettings.ofTestRun(run::setting);
       return new EmbeddedTestTarget(
           EmbeddedTarget.create(configuration)
               .sharingJvm()

@@ -3,7 +3,7 @@ package dev.slipway.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +29,7 @@ class ClassDataArchiveModeTest {
    */
   @Test
   void usesPreparedArchiveInThisBuild() {
-    assertThat(ClassDataArchiveMode.of(Configuration.ofProcess()))
+    assertThat(ClassDataArchiveMode.of(RunSettings.ofProcess()))
         .isEqualTo(ClassDataArchiveMode.PREPARED);
     assertThat(ClassDataArchiveMode.PREPARED.uses()).isTrue();
     assertThat(ClassDataArchiveMode.PREPARED.makes()).isFalse();
@@ -39,7 +39,7 @@ class ClassDataArchiveModeTest {
   void createsArchiveByDefault() {
     System.clearProperty("slipway.archive");
 
-    assertThat(ClassDataArchiveMode.of(Configuration.ofProcess()))
+    assertThat(ClassDataArchiveMode.of(RunSettings.ofProcess()))
         .isEqualTo(ClassDataArchiveMode.ON);
     assertThat(EmbeddedTarget.create()).isNotEqualTo(EmbeddedTarget.create().withoutArchive());
   }
@@ -63,8 +63,8 @@ class ClassDataArchiveModeTest {
   /** Tests a configuration parameter of JUnit, which isn't a system property. */
   @Test
   void readsJUnitConfigurationParameter() {
-    Configuration configuration =
-        Configuration.ofTestRun(
+    RunSettings configuration =
+        RunSettings.ofTestRun(
             name -> Optional.of("NO").filter(no -> name.equals("slipway.archive")));
 
     assertThat(EmbeddedTarget.create(configuration))

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes;
 import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
@@ -66,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KubernetesTarget
     implements Target<KubernetesDeployment>, ManagedTarget<KubernetesDeployment>, UpdatableTarget {
-  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(5));
+  private static final WaitLimit READY_LIMIT = WaitLimit.adaptive(Duration.ofMinutes(5));
 
   private static final Pattern DOMAIN =
       Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");

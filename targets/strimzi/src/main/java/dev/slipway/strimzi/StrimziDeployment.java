@@ -6,7 +6,7 @@ import dev.slipway.core.internal.page.LazyPage;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.internal.security.ClientLogin;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * operator restarts nodes and renews certificates, so {@link #nodes()} is empty.
  */
 public final class StrimziDeployment implements Deployment {
-  private static final Timeout VERIFY_LIMIT = Timeout.adaptive(Duration.ofSeconds(30));
+  private static final WaitLimit VERIFY_LIMIT = WaitLimit.adaptive(Duration.ofSeconds(30));
 
   private final TargetContext target;
   private volatile ClusterPlan plan;
@@ -230,10 +230,10 @@ public final class StrimziDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
-    return verify(Timeout.exact(TimeLimit.positive("verification limit", limit)));
+    return verify(WaitLimit.exact(TimeLimit.positive("verification limit", limit)));
   }
 
-  private VerificationReport verify(Timeout limit) {
+  private VerificationReport verify(WaitLimit limit) {
     VerificationReport report = read(() -> new Verification(target, plan, access).run(limit));
     lastVerification = Optional.of(report);
     return report;

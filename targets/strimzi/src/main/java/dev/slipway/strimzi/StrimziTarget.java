@@ -1,7 +1,7 @@
 package dev.slipway.strimzi;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StrimziTarget
     implements Target<StrimziDeployment>, ManagedTarget<StrimziDeployment> {
-  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(20));
+  private static final WaitLimit READY_LIMIT = WaitLimit.adaptive(Duration.ofMinutes(20));
 
   private final TargetOptions options;
 

@@ -8,7 +8,7 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -206,7 +206,7 @@ class OperatorTest {
       assertThat(
               new StatusReader(
                       TargetContext.of(
-                          TargetOptions.of(client, Timeout.exact(Duration.ofMinutes(1)))),
+                          TargetOptions.of(client, WaitLimit.exact(Duration.ofMinutes(1)))),
                       attached.plan())
                   .read(Optional.empty())
                   .nodes())

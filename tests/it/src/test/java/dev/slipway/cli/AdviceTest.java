@@ -148,7 +148,7 @@ class AdviceTest {
   private static CommandLine parser() {
     PrintWriter none = new PrintWriter(Writer.nullWriter());
     return new SlipwayCommand(
-            new Streams(InputStream.nullInputStream(), none, none, () -> false), new Cancellation())
+            new StandardStreams(InputStream.nullInputStream(), none, none, () -> false), new Cancellation())
         .commandLine(SlipwayCommand.NAMES);
   }
 

@@ -6,7 +6,7 @@ import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.internal.replica.PartitionReplicas;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.version.StoredSettings;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.model.SaslMechanism;
@@ -48,7 +48,7 @@ public interface ClusterAdmin extends AutoCloseable {
   ClusterAdmin subjectTo(KafkaAdmission admission);
 
   /** Returns the same client, which waits for no response for longer than a limit. */
-  ClusterAdmin limitedTo(Timeout limit);
+  ClusterAdmin limitedTo(WaitLimit limit);
 
   /** Begins to connect to the nodes that changes of topics need, and doesn't wait. */
   void connect();

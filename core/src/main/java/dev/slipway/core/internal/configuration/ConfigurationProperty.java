@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * A setting of a test run or of a user that Slipway reads, with its type, default and description.
  *
  * @param <T> the type of its value
- * @see Configuration
+ * @see RunSettings
  */
 public final class ConfigurationProperty<T> {
   static final String PREFIX = "slipway.";

@@ -4,7 +4,7 @@ import java.text.MessageFormat;
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
-/** Prints warnings and errors on the {@link Console}, without stack traces. */
+/** Prints warnings and errors on the {@link BuildConsole}, without stack traces. */
 record ConsoleLogger(String name) implements System.Logger {
   @Override
   public String getName() {
@@ -20,7 +20,7 @@ record ConsoleLogger(String name) implements System.Logger {
   public void log(
       Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable cause) {
     if (isLoggable(level)) {
-      Console.println("Slipway warning: " + message + (cause == null ? "" : " (" + cause + ")"));
+      BuildConsole.println("Slipway warning: " + message + (cause == null ? "" : " (" + cause + ")"));
     }
   }
 

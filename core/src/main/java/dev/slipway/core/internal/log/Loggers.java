@@ -14,7 +14,7 @@ import org.slf4j.helpers.SubstituteLogger;
 
 /**
  * Provides the SLF4J loggers of Slipway. If SLF4J has no provider that it accepts, their warnings
- * and errors go to the {@link Console}.
+ * and errors go to the {@link BuildConsole}.
  */
 public final class Loggers {
   static {

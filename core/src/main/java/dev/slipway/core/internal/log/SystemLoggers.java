@@ -9,7 +9,7 @@ public final class SystemLoggers {
    * stream, so a project without logging of its own gets a logger for Gradle's console.
    */
   public static System.Logger of(Class<?> type) {
-    return Console.isOfGradle() && !Slf4jProviders.PRESENT.isUsable()
+    return BuildConsole.isOfGradle() && !Slf4jProviders.PRESENT.isUsable()
         ? new ConsoleLogger(type.getName())
         : System.getLogger(type.getName());
   }

@@ -31,8 +31,8 @@ public final class Deadline {
   /** The time that a request needs. With less time left, it would only report a timeout. */
   private static final Duration REQUEST = Duration.ofMillis(300);
 
-  private final Timeout timeout;
-  private final Clock clock;
+  private final WaitLimit timeout;
+  private final MachineClock clock;
   private final long begin;
 
   /** The instant at which {@link #remaining} was true. */
@@ -44,7 +44,7 @@ public final class Deadline {
   private double slowdown = 1;
   private long extension;
 
-  Deadline(Timeout timeout, Clock clock) {
+  Deadline(WaitLimit timeout, MachineClock clock) {
     this.timeout = timeout;
     this.clock = clock;
     this.begin = clock.nanos();
@@ -54,12 +54,12 @@ public final class Deadline {
 
   /** Starts a limit that the load doesn't change. */
   public static Deadline exact(Duration limit) {
-    return Timeout.exact(limit).start();
+    return WaitLimit.exact(limit).start();
   }
 
   /** Starts a limit that follows the speed of the machine. */
   public static Deadline adaptive(Duration limit) {
-    return Timeout.adaptive(limit).start();
+    return WaitLimit.adaptive(limit).start();
   }
 
   /** Starts a limit that never passes. */
@@ -122,7 +122,7 @@ public final class Deadline {
    */
   public synchronized Duration maxLeft() {
     Duration left = left();
-    return timeout.adapts() ? scaled(left, Clock.MAX_SLOWDOWN / slowdown) : left;
+    return timeout.adapts() ? scaled(left, MachineClock.MAX_SLOWDOWN / slowdown) : left;
   }
 
   public boolean passed() {
@@ -139,7 +139,7 @@ public final class Deadline {
   /** Starts a deadline of the same kind with half of the time that is left. */
   public synchronized Deadline half() {
     Duration left = left();
-    Deadline half = new Timeout(scaled(left, 0.5 / slowdown), timeout.adapts()).start(clock);
+    Deadline half = new WaitLimit(scaled(left, 0.5 / slowdown), timeout.adapts()).start(clock);
     half.slowdown = slowdown;
     return half;
   }

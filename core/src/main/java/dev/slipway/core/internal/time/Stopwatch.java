@@ -4,19 +4,19 @@ import java.time.Duration;
 
 /** Measures a duration, such as for a report. A limit is a {@link Deadline}. */
 public final class Stopwatch {
-  private final Clock clock;
+  private final MachineClock clock;
   private final long begin;
 
-  private Stopwatch(Clock clock) {
+  private Stopwatch(MachineClock clock) {
     this.clock = clock;
     this.begin = clock.nanos();
   }
 
   public static Stopwatch start() {
-    return start(Clock.system());
+    return start(MachineClock.system());
   }
 
-  public static Stopwatch start(Clock clock) {
+  public static Stopwatch start(MachineClock clock) {
     return new Stopwatch(clock);
   }
 

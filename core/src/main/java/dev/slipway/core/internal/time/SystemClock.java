@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * counts the time in which that thread has no processor. Unlike the load average, this is current,
  * works on every system, and sees the processor shares of containers and virtual machines.
  */
-final class SystemClock implements Clock {
+final class SystemClock implements MachineClock {
   /** The only instance, so that all waits of a JVM share a measurement. */
   static final SystemClock INSTANCE = new SystemClock();
 

@@ -4,7 +4,7 @@ import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.target.ClusterStatus;
@@ -32,7 +32,7 @@ public interface UpdatableCluster {
   TargetFacts facts();
 
   /** Returns the time limit of a change. */
-  Timeout limit();
+  WaitLimit limit();
 
   /** Throws if the running nodes can't have the topics or the users of a plan. */
   void requirePossible(ClusterPlan next);

@@ -29,11 +29,11 @@ class DeadlineTest {
   void extendsOnlyAdaptiveLimitBySlowdown(boolean adapts, double slowdown, int seconds) {
     clock.slowdown = slowdown;
 
-    Deadline polling = new Timeout(LIMIT, adapts).start(clock);
+    Deadline polling = new WaitLimit(LIMIT, adapts).start(clock);
     assertThat(polling.until(INTERVAL, () -> false)).isFalse();
     assertThat(polling.elapsed()).isEqualTo(Duration.ofSeconds(seconds));
 
-    Deadline waiting = new Timeout(LIMIT, adapts).start(clock);
+    Deadline waiting = new WaitLimit(LIMIT, adapts).start(clock);
     assertThatThrownBy(() -> waiting.await(completingAfter(Duration.ofDays(1))))
         .isInstanceOf(TimeoutException.class);
     assertThat(waiting.elapsed()).isEqualTo(Duration.ofSeconds(seconds));
@@ -74,7 +74,7 @@ class DeadlineTest {
 
     assertThat(deadline.left()).isEqualTo(Duration.ofMinutes(2));
     assertThat(most).isEqualTo(Duration.ofMinutes(5));
-    assertThat(Timeout.exact(LIMIT).start(clock).maxLeft()).isEqualTo(LIMIT);
+    assertThat(WaitLimit.exact(LIMIT).start(clock).maxLeft()).isEqualTo(LIMIT);
   }
 
   @Test
@@ -88,23 +88,23 @@ class DeadlineTest {
     Random random = new Random(1);
     for (int run = 0; run < 200; run++) {
       Duration limit = Duration.ofMillis(1 + random.nextInt(60_000));
-      Deadline deadline = Timeout.adaptive(limit).start(clock);
+      Deadline deadline = WaitLimit.adaptive(limit).start(clock);
       deadline.until(
           Duration.ofMillis(1 + random.nextInt(3_000)),
           () -> {
-            clock.slowdown = 1 + random.nextDouble() * (Clock.MAX_SLOWDOWN - 1);
+            clock.slowdown = 1 + random.nextDouble() * (MachineClock.MAX_SLOWDOWN - 1);
             return false;
           });
 
-      assertThat(deadline.elapsed()).isBetween(limit, limit.multipliedBy(Clock.MAX_SLOWDOWN));
-      clock.slowdown = Clock.MAX_SLOWDOWN;
+      assertThat(deadline.elapsed()).isBetween(limit, limit.multipliedBy(MachineClock.MAX_SLOWDOWN));
+      clock.slowdown = MachineClock.MAX_SLOWDOWN;
       assertThat(deadline.passed()).isTrue();
     }
   }
 
   @Test
   void countsOnlyTimeWithoutProgress() {
-    Deadline deadline = Timeout.exact(LIMIT).start(clock);
+    Deadline deadline = WaitLimit.exact(LIMIT).start(clock);
 
     deadline.until(
         Duration.ofSeconds(10),
@@ -133,7 +133,7 @@ class DeadlineTest {
   @Test
   void givesLaterAttemptsMoreTimeWithinExactLimit() {
     clock.slowdown = 5;
-    Deadline deadline = Timeout.exact(LIMIT).start(clock);
+    Deadline deadline = WaitLimit.exact(LIMIT).start(clock);
     Duration usual = Duration.ofSeconds(2);
 
     assertThat(deadline.attemptLimit(usual)).isEqualTo(usual);
@@ -159,7 +159,7 @@ class DeadlineTest {
 
   @Test
   void attemptsOnceWithoutTime() {
-    Deadline passed = Timeout.adaptive(Duration.ofSeconds(-1)).start(clock);
+    Deadline passed = WaitLimit.adaptive(Duration.ofSeconds(-1)).start(clock);
 
     assertThat(passed.poll(INTERVAL, attempts::incrementAndGet, count -> false)).isEqualTo(1);
     assertThat(passed.leftMillis()).isEqualTo(1);
@@ -168,7 +168,7 @@ class DeadlineTest {
   @Test
   void acceptsLongestDuration() {
     clock.slowdown = 10;
-    Deadline deadline = Timeout.adaptive(Duration.ofSeconds(Long.MAX_VALUE)).start(clock);
+    Deadline deadline = WaitLimit.adaptive(Duration.ofSeconds(Long.MAX_VALUE)).start(clock);
     clock.sleep(Duration.ofDays(3_000).toNanos());
 
     assertThat(deadline.maxLeft()).isBetween(Duration.ofDays(36_000), Duration.ofDays(36_500));
@@ -190,7 +190,7 @@ class DeadlineTest {
 
   @Test
   void leavesTimeForLastRequest() {
-    Deadline deadline = Timeout.exact(Duration.ofSeconds(1)).start(clock);
+    Deadline deadline = WaitLimit.exact(Duration.ofSeconds(1)).start(clock);
 
     assertThatThrownBy(() ->
             deadline.retryRequest(
@@ -236,7 +236,7 @@ class DeadlineTest {
   }
 
   private Deadline adaptive() {
-    return Timeout.adaptive(LIMIT).start(clock);
+    return WaitLimit.adaptive(LIMIT).start(clock);
   }
 
   private CompletableFuture<String> completingAfter(Duration time) {
@@ -253,7 +253,7 @@ class DeadlineTest {
     };
   }
 
-  private static final class TestClock implements Clock {
+  private static final class TestClock implements MachineClock {
     private long nanos;
     private double slowdown = 1;
     private int measurements;

@@ -2,7 +2,7 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.internal.version.KafkaJars;
 import dev.slipway.core.internal.version.ServerArtifacts;
@@ -111,7 +111,7 @@ public final class Twin {
    * version, or else of any.
    */
   private static String version(ClusterSpec original) {
-    String ofRun = Configuration.ofProcess().value(ConfigurationProperty.KAFKA_VERSION);
+    String ofRun = RunSettings.ofProcess().value(ConfigurationProperty.KAFKA_VERSION);
     if (!ofRun.isEmpty()) {
       return ofRun;
     }
@@ -159,7 +159,7 @@ public final class Twin {
 
   /** Returns the versions of Kafka in the folder of the setting {@code slipway.servers}. */
   private static List<String> inFolder() {
-    String folder = Configuration.ofProcess().value(ConfigurationProperty.SERVERS);
+    String folder = RunSettings.ofProcess().value(ConfigurationProperty.SERVERS);
     if (folder.isEmpty()) {
       return List.of();
     }

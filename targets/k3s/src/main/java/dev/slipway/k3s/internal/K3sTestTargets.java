@@ -1,6 +1,6 @@
 package dev.slipway.k3s.internal;
 
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
@@ -28,7 +28,7 @@ public final class K3sTestTargets implements TestTargetProvider {
   public TestTarget open(TestRun run) {
     K3sTarget k3s =
         K3sTarget.create(
-            Configuration.ofTestRun(run::setting).value(ConfigurationProperty.K3S_IMAGE));
+            RunSettings.ofTestRun(run::setting).value(ConfigurationProperty.K3S_IMAGE));
     try {
       return new InContainer(k3s, KubernetesTestTargets.on(k3s.client(), k3s, run));
     } catch (RuntimeException e) {

@@ -152,7 +152,7 @@ final class Rules {
           BASE + "backup.FolderStore.WRITTEN_HERE",
           // Each thread has its own value, for the time of a call.
           BASE + "core.internal.advice.Spelling.CURRENT",
-          BASE + "core.internal.configuration.Configuration.WARNINGS",
+          BASE + "core.internal.configuration.RunSettings.WARNINGS",
           BASE + "core.internal.mapper.SpecJsonCodec.LAST",
           BASE + "embedded.internal.bundle.Checksum.KNOWN",
           BASE + "embedded.internal.port.FileLockPortHolder.HELD_HERE",
@@ -361,7 +361,7 @@ final class Rules {
                       BASE + "core.internal.protocol.SecurityRequests",
                       BASE + "core.internal.pem.Pem",
                       BASE + "core.internal.protocol.ZooKeeperClient",
-                      BASE + "core.internal.log.Console",
+                      BASE + "core.internal.log.BuildConsole",
                       BASE + "core.internal.version.Artifact",
                       BASE + "core.internal.version.KafkaJars",
                       // Only core is on the class paths of both a test and its child JVMs.
@@ -649,8 +649,8 @@ final class Rules {
             "java.util.concurrent.TimeUnit.sleep",
             "java.util.concurrent.locks.LockSupport.parkNanos",
             "java.util.concurrent.locks.LockSupport.parkUntil",
-            BASE + "core.internal.time.Clock.nanos",
-            BASE + "core.internal.time.Clock.sleep",
+            BASE + "core.internal.time.MachineClock.nanos",
+            BASE + "core.internal.time.MachineClock.sleep",
             BASE + "core.probe.TimeLimit.sleep")
         .contains(target.getOwner().getName() + "." + target.getName());
   }

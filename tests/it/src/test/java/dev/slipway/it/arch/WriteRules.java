@@ -42,7 +42,7 @@ final class WriteRules {
           // The Lease, on which the admission depends.
           KUBERNETES + "call.ClusterLease",
           // Access reviews and tokens, which the API server doesn't store.
-          KUBERNETES + "call.session.Permission",
+          KUBERNETES + "call.session.RbacPermission",
           KUBERNETES + "step.preflight.RequiredPermissions",
           KUBERNETES + "call.observe.ServiceAccountTokens",
           // A Service that the API server has to refuse, with the range of its NodePorts.

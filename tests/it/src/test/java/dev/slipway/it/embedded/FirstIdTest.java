@@ -19,7 +19,7 @@ import dev.slipway.core.target.ClusterNode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.nio.file.Path;
@@ -109,16 +109,16 @@ class FirstIdTest {
                     .quota(quota ->
                         quota.user(QuotaSpec.DEFAULT).limit("producer_byte_rate", "1000000")))
             .deployTo(target)) {
-      Permissions.assertWritesOnly("news", kafka.clientSettingsAs("intern"));
+      KafkaPermissions.assertWritesOnly("news", kafka.clientSettingsAs("intern"));
       Until.met(() ->
-          List.copyOf(Permissions.quotas(kafka.clientSettings()))
+          List.copyOf(KafkaPermissions.quotas(kafka.clientSettings()))
               .equals(List.of(Map.of("producer_byte_rate", 1_000_000.0))));
       kafka.verify().orThrow();
     }
 
     try (EmbeddedDeployment kafka = target.deploy(without)) {
-      assertThat(Permissions.principals(kafka.clientSettings())).isEmpty();
-      Until.met(() -> Permissions.quotas(kafka.clientSettings()).isEmpty());
+      assertThat(KafkaPermissions.principals(kafka.clientSettings())).isEmpty();
+      Until.met(() -> KafkaPermissions.quotas(kafka.clientSettings()).isEmpty());
     }
   }
 }

@@ -16,7 +16,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.kubernetes.UpdatableTarget;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class IdentitiesTest {
       Duration hour = Duration.ofHours(1);
       kafka.verify(Until.LIMIT).orThrow();
 
-      Permissions.assertWritesOnly(
+      KafkaPermissions.assertWritesOnly(
           "payments", IdentityProvider.withToken(settings, provider.token("billing")));
       assertThat(accepts(kafka, provider.token("billing"))).isTrue();
       assertThat(
@@ -77,7 +77,7 @@ class IdentitiesTest {
       assertThat(accepts(kafka, stranger.token("billing"))).as("signature").isFalse();
       for (String name : List.of("slipway", "slipway-node", "operations")) {
         assertThatThrownBy(() ->
-                Permissions.principals(IdentityProvider.withToken(settings, provider.token(name))))
+                KafkaPermissions.principals(IdentityProvider.withToken(settings, provider.token(name))))
             .hasCauseInstanceOf(ClusterAuthorizationException.class);
       }
 
@@ -281,14 +281,14 @@ class IdentitiesTest {
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(spec)) {
       assertThat(kafka.verify(Until.LIMIT).orThrow().toString())
           .contains("trusts a CA that Slipway creates");
-      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "corp"));
-      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("jane", "sso"));
-      assertThat(Permissions.principals(kafka.clientSettings()))
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "corp"));
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("jane", "sso"));
+      assertThat(KafkaPermissions.principals(kafka.clientSettings()))
           .containsOnly("User:CN=billing,O=Acme Corp", "User:oidc:Jane Doe");
-      assertThat(Permissions.quotas(kafka.clientSettings()))
+      assertThat(KafkaPermissions.quotas(kafka.clientSettings()))
           .containsExactly(Map.of("request_percentage", 50.0));
       kafka.renewCertificates();
-      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "corp"));
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "corp"));
     }
   }
 
@@ -316,7 +316,7 @@ class IdentitiesTest {
         assertThat(encrypted.listTopics().names().get()).contains("payments");
         plain.deleteTopics(List.of(ClusterPlan.PROBE_TOPIC)).all().get();
       }
-      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "tls"));
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "tls"));
     }
   }
 }

@@ -30,7 +30,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.testing.OtherJvm;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Soak;
 import dev.slipway.testing.Until;
@@ -88,7 +88,7 @@ class KraftMigrationTest {
       assertThat(kafka.plan().spec()).isEqualTo(kraft);
       ledger.check(kafka);
       assertFilled(kafka, "before");
-      Permissions.assertWritesOnly("payments", kafka.clientSettings("billing"));
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettings("billing"));
     }
   }
 

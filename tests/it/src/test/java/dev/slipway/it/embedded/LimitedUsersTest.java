@@ -13,7 +13,7 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.OtherJvm;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Until;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -136,7 +136,7 @@ class LimitedUsersTest {
       });
       assertThat(streams.state()).isEqualTo(KafkaStreams.State.RUNNING);
     }
-    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("Order_Totals"));
+    KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("Order_Totals"));
   }
 
   @Test
@@ -189,7 +189,7 @@ class LimitedUsersTest {
   void deniesOperationForOneHostOnly(String listener) throws Exception {
     Map<String, Object> jane = kafka.clientSettingsAs("jane@example.com", listener);
 
-    Permissions.assertWritesOnly("payments", jane);
+    KafkaPermissions.assertWritesOnly("payments", jane);
     try (KafkaProducer<String, String> producer = producer(jane)) {
       assertThatThrownBy(() -> producer.send(new ProducerRecord<>("pay-secret", "tea")).get())
           .hasCauseInstanceOf(TopicAuthorizationException.class);
@@ -202,7 +202,7 @@ class LimitedUsersTest {
         .hasMessageContaining("both a user and a listener");
     assertThatThrownBy(() -> kafka.clientProperties("client"))
         .hasMessageContaining("clientSettingsAs");
-    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("client"));
+    KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("client"));
   }
 
   private static KafkaProducer<String, String> producer(Map<String, Object> settings) {

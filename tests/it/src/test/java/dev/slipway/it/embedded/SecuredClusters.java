@@ -16,7 +16,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.dsl.NeedsKafka;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -69,7 +69,7 @@ public final class SecuredClusters {
     assertThat(kafka.verify().orThrow().results())
         .filteredOn(result -> result.probe().equals("authentication"))
         .hasSize(6 * 3 + 3);
-    Permissions.assertWritesOnly("payments", kafka.clientSettings("checkout"));
+    KafkaPermissions.assertWritesOnly("payments", kafka.clientSettings("checkout"));
     assertThatThrownBy(() -> kafka.clientSettingsAs("checkout", "mtls"))
         .hasMessage(
             "listener: mtls (expected: one that accepts the credentials of checkout: [client])");
@@ -77,10 +77,10 @@ public final class SecuredClusters {
   }
 
   public static void assertListenersWithoutTokensAreSecured(Deployment kafka) throws Exception {
-    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "mtls"));
-    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
-    Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
-    Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "plain"));
+    KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "mtls"));
+    KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
+    KafkaPermissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
+    KafkaPermissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "plain"));
 
     assertRefused(
         without("ssl.truststore", kafka.clientSettingsAs("billing", "mtls")),
@@ -91,7 +91,7 @@ public final class SecuredClusters {
     Map<String, Object> wrongPassword = kafka.clientSettingsAs("billing", "scram");
     wrongPassword.put("sasl.jaas.config", Credentials.jaasConfig("billing", "wrong"));
     assertRefused(wrongPassword, SaslAuthenticationException.class);
-    assertThat(Permissions.quotas(kafka.clientSettings()))
+    assertThat(KafkaPermissions.quotas(kafka.clientSettings()))
         .containsExactly(Map.of("producer_byte_rate", 1_048_576.0));
   }
 

@@ -15,7 +15,7 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
@@ -107,7 +107,7 @@ class SecurityTest {
     EmbeddedDeployment second = target.deploy(spec);
     try {
       assertThat(second.bootstrapServers()).isEqualTo(address);
-      Permissions.assertWritesOnly("payments", second.clientSettings("checkout"));
+      KafkaPermissions.assertWritesOnly("payments", second.clientSettings("checkout"));
     } finally {
       second.delete();
     }
@@ -144,7 +144,7 @@ class SecurityTest {
       BigInteger renewed = kafka.renewCertificates().get("client");
       assertThat(SecuredClusters.serialNumbers(kafka, "client")).containsExactly(renewed, renewed);
 
-      Permissions.allowAll(kafka.clientSettings(), "*");
+      KafkaPermissions.allowAll(kafka.clientSettings(), "*");
       Until.expected(
           Duration.ofSeconds(10),
           kafka::verify,

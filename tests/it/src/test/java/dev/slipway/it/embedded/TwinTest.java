@@ -24,7 +24,7 @@ import dev.slipway.junit5.ClusterExtension;
 import dev.slipway.junit5.Sharing;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.testing.Clients;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.existing.ClusterDescription;
@@ -306,7 +306,7 @@ class TwinTest {
 
     @Test
     void hasPermissionsOfOriginal(Deployment twin) throws Exception {
-      Permissions.assertWritesOnly("payments", twin.clientSettingsAs("billing"));
+      KafkaPermissions.assertWritesOnly("payments", twin.clientSettingsAs("billing"));
     }
 
     @Test

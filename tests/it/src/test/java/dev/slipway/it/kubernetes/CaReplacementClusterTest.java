@@ -18,7 +18,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
@@ -85,17 +85,17 @@ class CaReplacementClusterTest {
 
       target.deploy(generations(spec, 1, 2)).close();
       target.deploy(generations(spec, 2, 1)).close();
-      Permissions.assertWritesOnly("payments", former);
+      KafkaPermissions.assertWritesOnly("payments", former);
       Map<String, Object> renewed = kafka.clientSettings("billing");
 
       try (KubernetesDeployment replaced = target.deploy(generations(spec, 2, 0))) {
         replaced.verify(Until.LIMIT).orThrow();
       }
-      Permissions.assertWritesOnly("payments", renewed);
+      KafkaPermissions.assertWritesOnly("payments", renewed);
       SecuredClusters.assertRefused(former, SslAuthenticationException.class);
 
       Map<String, Object> forwarded = kafka.clientSettingsAs("billing", "local");
-      Permissions.assertWritesOnly("payments", forwarded);
+      KafkaPermissions.assertWritesOnly("payments", forwarded);
       ListenerSecurity anonymous =
           new Credentials(
                   Map.of("ca.crt", String.valueOf(forwarded.get("ssl.truststore.certificates"))))

@@ -18,7 +18,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.internal.call.access.ForwardedPorts;
 import dev.slipway.kubernetes.internal.forward.PodPort;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -124,21 +124,21 @@ class CompanySecurityClusterTest {
     try (KubernetesDeployment kafka = real.target().deploy(encrypted)) {
       kafka.verify(Until.LIMIT).orThrow();
       anonymous = kafka.clientSettingsAs("anonymous", "external");
-      assertThat(Permissions.principals(anonymous)).containsOnly("User:ANONYMOUS");
+      assertThat(KafkaPermissions.principals(anonymous)).containsOnly("User:ANONYMOUS");
     }
     String pod = broker(plain.name()).require().getMetadata().getUid();
     try (KubernetesDeployment kafka = real.target().deploy(withUser)) {
       billing = kafka.clientSettingsAs("billing", "external");
-      Permissions.assertWritesOnly("payments", billing);
+      KafkaPermissions.assertWritesOnly("payments", billing);
       assertThat(broker(plain.name()).require().getMetadata().getUid()).isEqualTo(pod);
     }
     try (KubernetesDeployment kafka =
         real.target()
             .deploy(
                 cluster(withUser).secured(security -> security.allowAnonymous(false)).build())) {
-      Permissions.assertWritesOnly("payments", billing);
-      assertThat(Permissions.principals(kafka.clientSettings())).containsOnly("User:billing");
-      assertThatThrownBy(() -> Permissions.principals(anonymous))
+      KafkaPermissions.assertWritesOnly("payments", billing);
+      assertThat(KafkaPermissions.principals(kafka.clientSettings())).containsOnly("User:billing");
+      assertThatThrownBy(() -> KafkaPermissions.principals(anonymous))
           .hasCauseInstanceOf(SslAuthenticationException.class);
     }
   }
@@ -161,10 +161,10 @@ class CompanySecurityClusterTest {
             IdentityProvider.withToken(
                 kafka.clientSettingsAs("jane", "sso"), provider.token("jane"));
         assertThat(corp).doesNotContainKey("ssl.keystore.key");
-        Permissions.assertWritesOnly("payments", withCertificate(corp, first, BILLING));
-        Permissions.assertWritesOnly("payments", sso);
+        KafkaPermissions.assertWritesOnly("payments", withCertificate(corp, first, BILLING));
+        KafkaPermissions.assertWritesOnly("payments", sso);
         for (String subject : List.of("CN=slipway", "CN=slipway-node")) {
-          assertThatThrownBy(() -> Permissions.principals(withCertificate(corp, first, subject)))
+          assertThatThrownBy(() -> KafkaPermissions.principals(withCertificate(corp, first, subject)))
               .hasCauseInstanceOf(ClusterAuthorizationException.class);
         }
         assertThat(scrape(name))
@@ -176,14 +176,14 @@ class CompanySecurityClusterTest {
         String pod = broker(name).require().getMetadata().getUid();
         store(name, "company-ca", second.certificate());
         assertThat(target.maintain(name, name).changes()).isNotEmpty();
-        Permissions.assertWritesOnly("payments", withCertificate(corp, second, BILLING));
-        assertThatThrownBy(() -> Permissions.principals(withCertificate(corp, first, BILLING)))
+        KafkaPermissions.assertWritesOnly("payments", withCertificate(corp, second, BILLING));
+        assertThatThrownBy(() -> KafkaPermissions.principals(withCertificate(corp, first, BILLING)))
             .hasCauseInstanceOf(SslAuthenticationException.class);
         assertThat(target.maintain(name, name).changes()).isEmpty();
 
         storeRules(name, "acme_broker_state");
         target.deploy(spec.withoutUser("billing")).close();
-        assertThat(Permissions.principals(kafka.clientSettings())).containsOnly("User:oidc:jane");
+        assertThat(KafkaPermissions.principals(kafka.clientSettings())).containsOnly("User:oidc:jane");
         Until.met(() -> scrape(name).contains("acme_broker_state 3.0"));
         assertThat(broker(name).require().getMetadata().getUid()).isEqualTo(pod);
 
@@ -195,7 +195,7 @@ class CompanySecurityClusterTest {
                     .build())
             .close();
         assertThat(broker(name).require().getMetadata().getUid()).isNotEqualTo(pod);
-        Permissions.assertWritesOnly("payments", sso);
+        KafkaPermissions.assertWritesOnly("payments", sso);
       }
     }
   }

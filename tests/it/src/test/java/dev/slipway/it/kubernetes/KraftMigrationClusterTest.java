@@ -20,7 +20,7 @@ import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.time.Duration;
@@ -156,7 +156,7 @@ class KraftMigrationClusterTest {
       }
       try (KubernetesDeployment again = real.target().deploy(kraft)) {
         ledger.check(again);
-        Permissions.assertWritesOnly("before", again.clientSettings("billing"));
+        KafkaPermissions.assertWritesOnly("before", again.clientSettings("billing"));
       }
     }
   }

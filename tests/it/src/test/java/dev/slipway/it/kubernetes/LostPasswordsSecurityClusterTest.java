@@ -8,7 +8,7 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +48,7 @@ class LostPasswordsSecurityClusterTest {
 
     try (KubernetesDeployment kafka = target.deploy(restarting)) {
       assertThat(progress).anyMatch(text -> text.contains("lacked the passwords of billing"));
-      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("checkout"));
+      KafkaPermissions.assertWritesOnly("payments", kafka.clientSettingsAs("checkout"));
       assertThat(target.diff(restarting).isEmpty()).isTrue();
     }
   }

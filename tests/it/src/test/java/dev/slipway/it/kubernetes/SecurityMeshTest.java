@@ -12,7 +12,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.it.embedded.IdentityProvider;
 import dev.slipway.kubernetes.KubernetesDeployment;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Until;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
@@ -71,7 +71,7 @@ class SecurityMeshTest {
           .create();
 
       try (KubernetesDeployment kafka = real.target().deploy(withProvider(name, second))) {
-        Permissions.assertWritesOnly(
+        KafkaPermissions.assertWritesOnly(
             "payments",
             IdentityProvider.withToken(
                 kafka.clientSettingsAs("jane", "sso"), second.token("jane")));

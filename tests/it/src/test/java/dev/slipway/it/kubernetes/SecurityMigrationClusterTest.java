@@ -13,7 +13,7 @@ import dev.slipway.dsl.Sentence;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -103,7 +103,7 @@ class SecurityMigrationClusterTest {
       try (KubernetesDeployment attached = target.attach(secured.name());
           KubernetesDeployment migrated = target.deploy(attached.plan().spec())) {
         migrated.verify(Until.LIMIT).orThrow();
-        Permissions.assertWritesOnly("payments", migrated.clientSettings("billing"));
+        KafkaPermissions.assertWritesOnly("payments", migrated.clientSettings("billing"));
       }
       assertThat(target.diff(secured).changes()).isEmpty();
       ledger.awaitMore(10);

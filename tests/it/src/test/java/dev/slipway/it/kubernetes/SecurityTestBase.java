@@ -20,7 +20,7 @@ import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -137,8 +137,8 @@ abstract class SecurityTestBase {
             "user.password",
             "password",
             "sasl.jaas.config");
-    Permissions.assertWritesOnly("payments", settingsInSecret("billing", "mtls"));
-    Permissions.assertWritesOnly("news", settingsInSecret("public", "client"));
+    KafkaPermissions.assertWritesOnly("payments", settingsInSecret("billing", "mtls"));
+    KafkaPermissions.assertWritesOnly("news", settingsInSecret("public", "client"));
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(
         new ByteArrayInputStream(Base64.getDecoder().decode(billing.getData().get("user.p12"))),
@@ -164,13 +164,13 @@ abstract class SecurityTestBase {
         .containsOnly(renewed.get("mtls"))
         .doesNotContainAnyElementsOf(before);
     assertThat(kafka.clientSettings("billing")).isNotEqualTo(former);
-    Permissions.assertWritesOnly("payments", former);
+    KafkaPermissions.assertWritesOnly("payments", former);
   }
 
   @Test
   @Order(5)
   void changesUsersAndKeepsOthers() throws Exception {
-    Permissions.allowAll(kafka.clientSettings(), "foreign");
+    KafkaPermissions.allowAll(kafka.clientSettings(), "foreign");
     put("secured-user-billing", Map.of("password", PASSWORD + "\n"));
     ClusterSpec more =
         cluster(spec)
@@ -205,24 +205,24 @@ abstract class SecurityTestBase {
       audit = changed.clientSettingsAs("audit", "scram");
       Map<String, Object> jane = changed.clientSettingsAs("Jane_Doe@example.com", "scram");
       jane.put("sasl.jaas.config", Credentials.jaasConfig("Jane_Doe@example.com", "her own"));
-      Permissions.assertWritesOnly("news", jane);
-      Permissions.assertWritesOnly(
+      KafkaPermissions.assertWritesOnly("news", jane);
+      KafkaPermissions.assertWritesOnly(
           "news", changed.clientSettingsAs("Jane_Doe@example.com", "mtls"));
     }
     assertThat(real.client().pods().inNamespace(NAME).withLabel("team", "audit").list().getItems())
         .hasSameSizeAs(kafka.plan().nodes());
     assertThat(containers()).isEqualTo(containers);
-    Permissions.assertWritesOnly("news", audit);
+    KafkaPermissions.assertWritesOnly("news", audit);
     assertThat(text(secret("secured-user-billing").require(), "password")).isEqualTo(PASSWORD);
-    Permissions.assertWritesOnly("payments", settingsInSecret("billing", "scram"));
+    KafkaPermissions.assertWritesOnly("payments", settingsInSecret("billing", "scram"));
 
     target.deploy(spec).close();
 
     SecuredClusters.assertRefused(audit, SaslAuthenticationException.class);
-    assertThat(Permissions.principals(kafka.clientSettings()))
+    assertThat(KafkaPermissions.principals(kafka.clientSettings()))
         .contains("User:foreign")
         .doesNotContain("User:audit");
-    assertThat(Permissions.quotas(kafka.clientSettings())).hasSize(1);
+    assertThat(KafkaPermissions.quotas(kafka.clientSettings())).hasSize(1);
     assertThat(secret("secured-user-audit").get()).isNull();
     assertThat(real.client().pods().inNamespace(NAME).withLabel("team").list().getItems())
         .isEmpty();
@@ -264,7 +264,7 @@ abstract class SecurityTestBase {
     target.deploy(given).close();
 
     assertThat(SecuredClusters.serialNumbers(kafka, "tls")).containsOnly(number);
-    assertThat(Permissions.principals(kafka.clientSettings())).doesNotContain("User:foreign");
+    assertThat(KafkaPermissions.principals(kafka.clientSettings())).doesNotContain("User:foreign");
     Map<String, String> mounted = secret("secured-kafka-tls").require().getData();
     issue("own", List.of("other.example.com"));
     assertThatThrownBy(kafka::renewCertificates)
@@ -326,7 +326,7 @@ abstract class SecurityTestBase {
     deployed.join();
 
     assertThat(SecuredClusters.serialNumbers(kafka, "tls")).containsOnly(number);
-    Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
+    KafkaPermissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
     assertThat(target.diff(managed).changes()).isEmpty();
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.testing.Permissions;
+import dev.slipway.testing.KafkaPermissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.existing.ExistingCluster;
@@ -76,8 +76,8 @@ class ReleasedDataTest {
     try (EmbeddedDeployment kafka =
         EmbeddedTarget.create().dataIn(temp).deploy(ReleasedSecuredSpecs.safe())) {
       checkData(kafka);
-      Permissions.assertWritesOnly("orders", kafka.clientSettingsAs("till", "client"));
-      Permissions.assertWritesOnly("orders", kafka.clientSettingsAs("clerk", "scram"));
+      KafkaPermissions.assertWritesOnly("orders", kafka.clientSettingsAs("till", "client"));
+      KafkaPermissions.assertWritesOnly("orders", kafka.clientSettingsAs("clerk", "scram"));
     }
   }
 
@@ -118,8 +118,8 @@ class ReleasedDataTest {
                   && note.contains("doesn't record"));
 
       assertThat(records(kafka)).hasSize(3);
-      assertThat(Permissions.principals(kafka.clientSettings())).doesNotContain("User:ann");
-      assertThat(Permissions.quotas(kafka.clientSettings())).isEmpty();
+      assertThat(KafkaPermissions.principals(kafka.clientSettings())).doesNotContain("User:ann");
+      assertThat(KafkaPermissions.quotas(kafka.clientSettings())).isEmpty();
     }
   }
 

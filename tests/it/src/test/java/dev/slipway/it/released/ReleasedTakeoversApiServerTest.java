@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.bitnami.BitnamiRelease;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
@@ -84,7 +84,7 @@ class ReleasedTakeoversApiServerTest {
 
     TakeoverState state =
         TakeoverState.read(
-                TargetContext.of(TargetOptions.of(API.client(), Timeout.exact(Until.LIMIT))),
+                TargetContext.of(TargetOptions.of(API.client(), WaitLimit.exact(Until.LIMIT))),
                 NAMESPACE,
                 "shop")
             .orElseThrow();

@@ -1,6 +1,6 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
@@ -120,7 +120,7 @@ final class Caller {
                 })
             .build();
     this.options =
-        TargetOptions.of(client, Timeout.adaptive(limit))
+        TargetOptions.of(client, WaitLimit.adaptive(limit))
             .simulating(admission -> new ModelNodes(simulation, this, admission), clock);
     this.target = ModelAdmin.create(KubernetesTarget.class, options);
     simulation.callers.put(options.client(), this);

@@ -1,6 +1,6 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.internal.time.Clock;
+import dev.slipway.core.internal.time.MachineClock;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * reads this clock. So a write is safe from every pause only if its thread has read the clock since
  * its last request.
  */
-final class ProcessClock implements Clock {
+final class ProcessClock implements MachineClock {
 
   /** A pause that is longer than a Lease lasts. */
   private static final Duration PAUSE = Duration.ofSeconds(16);
@@ -50,7 +50,7 @@ final class ProcessClock implements Clock {
       pauseIfDue();
     }
     reading.set(wasPaused ? Reading.AFTER_PAUSE : Reading.BEFORE_PAUSE);
-    return Clock.system().nanos() + (wasPaused ? PAUSE.toNanos() : 0);
+    return MachineClock.system().nanos() + (wasPaused ? PAUSE.toNanos() : 0);
   }
 
   /** Returns the reading of this thread before a request, and forgets it. */
@@ -71,11 +71,11 @@ final class ProcessClock implements Clock {
 
   @Override
   public void sleep(long nanos) throws InterruptedException {
-    Clock.system().sleep(nanos);
+    MachineClock.system().sleep(nanos);
   }
 
   @Override
   public double slowdown() {
-    return Clock.system().slowdown();
+    return MachineClock.system().slowdown();
   }
 }

@@ -10,7 +10,7 @@ import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.ManagedClusterStatus;
 import dev.slipway.kubernetes.advice.Diagnosis;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.engine.takeover.Takeover;
 import dev.slipway.kubernetes.internal.engine.takeover.TakeoverState;
@@ -261,7 +261,7 @@ class TerminatingClaimsSimulationTest {
         .create();
     // The authorizer learns of a binding shortly after it is stored.
     try (KubernetesClient account = API.deployer()) {
-      Until.met(() -> new Permission("list", "", resources.get(0), namespace).isGrantedTo(account));
+      Until.met(() -> new RbacPermission("list", "", resources.get(0), namespace).isGrantedTo(account));
     }
   }
 

@@ -3,7 +3,7 @@ package dev.slipway.it.simulation;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.StorageSpec;
@@ -36,7 +36,7 @@ final class WalkCalls {
   private static final Duration SHORT_LIMIT = Duration.ofSeconds(1);
 
   /** The time without a write after which a call is killed. It affects no verdict. */
-  private static final Timeout MAX_SILENCE = Timeout.adaptive(Duration.ofSeconds(3));
+  private static final WaitLimit MAX_SILENCE = WaitLimit.adaptive(Duration.ofSeconds(3));
 
   /** The words by which a reader of a diff recognizes a move to other volumes. */
   static final String MOVE_RISK = "volumes are deleted, and the data has one copy fewer";

@@ -20,7 +20,7 @@ import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.version.StoredSettings;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.model.SaslMechanism;
@@ -48,7 +48,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** Administers a cluster with the Kafka admin client. */
 public final class KafkaAdmin implements ClusterAdmin {
   /** The time limit for a response to requests that are repeated. */
-  private static final Timeout REQUEST_TIMEOUT = Timeout.exact(Duration.ofSeconds(10));
+  private static final WaitLimit REQUEST_TIMEOUT = WaitLimit.exact(Duration.ofSeconds(10));
 
   private final KafkaRequests kafka;
   private final KafkaReplicaAdmin replicas;
@@ -64,7 +64,7 @@ public final class KafkaAdmin implements ClusterAdmin {
   }
 
   @Override
-  public ClusterAdmin limitedTo(Timeout limit) {
+  public ClusterAdmin limitedTo(WaitLimit limit) {
     return new KafkaAdmin(kafka.limitedTo(limit));
   }
 
@@ -257,7 +257,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     Map<String, Map<String, Optional<String>>> changes = new HashMap<>();
     settings.forEach((topic, names) ->
         changes.put(topic, names.stream().collect(Collectors.toMap(name -> name, value))));
-    new KafkaAdmin(kafka.eachWithin(Timeout.exact(timeout))).configureTopics(changes);
+    new KafkaAdmin(kafka.eachWithin(WaitLimit.exact(timeout))).configureTopics(changes);
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.slipway.admin.internal.request.ClientConfigs;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.probe.Access.Door;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public final class KafkaAdminFactory implements ClusterAdmin.Factory {
 
   @Override
   public ClusterAdmin open(Door door, Supplier<Optional<String>> forwardingError) {
-    Deadline deadline = Deadline.exact(Timeout.adaptive(TIMEOUT).atPresentLoad());
+    Deadline deadline = Deadline.exact(WaitLimit.adaptive(TIMEOUT).atPresentLoad());
     return new KafkaAdmin(
         KafkaRequests.open(new ClientConfigs(door, deadline).admin())
             .withForwardingError(forwardingError));

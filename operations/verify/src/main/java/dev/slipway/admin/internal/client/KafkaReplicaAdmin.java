@@ -9,7 +9,7 @@ import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class KafkaReplicaAdmin {
                 // A topic that one broker lists and another lacks must not be left out of a drain.
                 () ->
                     kafka
-                        .eachWithin(Timeout.exact(TOPICS_SETTLE))
+                        .eachWithin(WaitLimit.exact(TOPICS_SETTLE))
                         .retry(UnknownTopicOrPartitionException.class, () -> read(sizes))
                         .get(),
                 partitions -> partitions.stream().allMatch(this::isAsSent));

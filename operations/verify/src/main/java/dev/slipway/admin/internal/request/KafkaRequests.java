@@ -2,7 +2,7 @@ package dev.slipway.admin.internal.request;
 
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.time.Duration;
@@ -37,17 +37,17 @@ import org.apache.kafka.common.config.ConfigResource;
  */
 public final class KafkaRequests implements AutoCloseable {
   /** The time limit for a response, which is also the default of Kafka's clients. */
-  private static final Timeout RESPONSE = Timeout.adaptive(Duration.ofSeconds(30));
+  private static final WaitLimit RESPONSE = WaitLimit.adaptive(Duration.ofSeconds(30));
 
   private final Admin admin;
   private final Supplier<Deadline> limit;
-  private final Timeout maxWait;
+  private final WaitLimit maxWait;
   private final Supplier<Optional<String>> forwardingError;
 
   private KafkaRequests(
       Admin admin,
       Supplier<Deadline> limit,
-      Timeout maxWait,
+      WaitLimit maxWait,
       Supplier<Optional<String>> forwardingError) {
     this.maxWait = maxWait;
     this.admin = admin;
@@ -63,7 +63,7 @@ public final class KafkaRequests implements AutoCloseable {
   /** Uses an open admin client. Each response has 30 seconds. */
   public static KafkaRequests of(Admin admin) {
     return new KafkaRequests(
-        admin, RESPONSE::start, Timeout.exact(ChronoUnit.FOREVER.getDuration()), Optional::empty);
+        admin, RESPONSE::start, WaitLimit.exact(ChronoUnit.FOREVER.getDuration()), Optional::empty);
   }
 
   /** Returns the same client, whose waits all end at one deadline. */
@@ -72,8 +72,8 @@ public final class KafkaRequests implements AutoCloseable {
   }
 
   /** Returns the same client with another time limit for each wait. */
-  public KafkaRequests eachWithin(Timeout timeout) {
-    Timeout shorter = timeout.duration().compareTo(maxWait.duration()) < 0 ? timeout : maxWait;
+  public KafkaRequests eachWithin(WaitLimit timeout) {
+    WaitLimit shorter = timeout.duration().compareTo(maxWait.duration()) < 0 ? timeout : maxWait;
     return new KafkaRequests(admin, shorter::start, maxWait, forwardingError);
   }
 
@@ -83,7 +83,7 @@ public final class KafkaRequests implements AutoCloseable {
   }
 
   /** Returns the same client, in which {@link #eachWithin} sets no longer limit than this one. */
-  public KafkaRequests limitedTo(Timeout max) {
+  public KafkaRequests limitedTo(WaitLimit max) {
     return new KafkaRequests(admin, limit, max, forwardingError).eachWithinDefault();
   }
 

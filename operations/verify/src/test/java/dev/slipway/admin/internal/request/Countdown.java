@@ -1,16 +1,16 @@
 package dev.slipway.admin.internal.request;
 
-import dev.slipway.core.internal.time.Clock;
+import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import java.time.Duration;
 
 /** A clock that only the pauses of the tested code advance. */
-public final class Countdown implements Clock {
+public final class Countdown implements MachineClock {
   private long nanos;
 
   public static Deadline of(Duration limit) {
-    return Timeout.exact(limit).start(new Countdown());
+    return WaitLimit.exact(limit).start(new Countdown());
   }
 
   @Override

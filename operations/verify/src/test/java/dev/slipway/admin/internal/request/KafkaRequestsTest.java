@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,7 +24,7 @@ class KafkaRequestsTest {
       unreachable.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       try (KafkaRequests kafka =
           KafkaRequests.open(Map.of("bootstrap.servers", "127.0.0.1:" + unreachable.getLocalPort()))
-              .eachWithin(Timeout.exact(Duration.ofMillis(50)))) {
+              .eachWithin(WaitLimit.exact(Duration.ofMillis(50)))) {
         List<List<String>> sent = new ArrayList<>();
         Map<String, Response<TopicDescription>> responses = new TreeMap<>();
 

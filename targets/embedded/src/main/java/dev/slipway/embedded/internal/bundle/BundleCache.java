@@ -96,7 +96,7 @@ final class BundleCache {
     try {
       return Files.isRegularFile(jar)
           && Files.size(jar) == entry.size()
-          && Checksum.of(jar) == entry.crc32();
+          && QuickChecksum.of(jar) == entry.crc32();
     } catch (IOException unreadable) {
       // The file is then replaced; if that fails, the error is reported there.
       return false;

@@ -124,7 +124,7 @@ record BundleDescriptor(
   private static Entry entry(String line) {
     String[] fields = line.split("\t", -1);
     return new Entry(
-        fields[0], Long.parseLong(fields[1]), Long.parseLong(fields[3], Checksum.HEXADECIMAL));
+        fields[0], Long.parseLong(fields[1]), Long.parseLong(fields[3], QuickChecksum.HEXADECIMAL));
   }
 
   private static Properties properties(URL url) throws IOException {

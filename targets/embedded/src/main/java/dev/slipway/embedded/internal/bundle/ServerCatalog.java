@@ -81,7 +81,7 @@ public final class ServerCatalog {
       jars.append('\n').append(ServerFolder.name(jar)).append(' ').append(Files.size(jar));
     }
     return new ServerVersions(
-        folder.version() + "-" + Checksum.of(jars.toString()),
+        folder.version() + "-" + QuickChecksum.of(jars.toString()),
         folder.version(),
         KafkaSpec.isSinceFour(folder.version()) ? "none" : artifact.zookeeperVersion());
   }
@@ -118,7 +118,7 @@ public final class ServerCatalog {
     }
     for (Path jar : folder.jars()) {
       String name = ServerFolder.name(jar);
-      entries.put(name, new BundleDescriptor.Entry(name, Files.size(jar), Checksum.of(jar)));
+      entries.put(name, new BundleDescriptor.Entry(name, Files.size(jar), QuickChecksum.of(jar)));
       files.put(artifact.folder() + "/" + name, jar);
     }
     return ServerBundle.unpack(

@@ -1,7 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
 import dev.slipway.core.internal.log.Loggers;
-import dev.slipway.embedded.internal.bundle.Checksum;
+import dev.slipway.embedded.internal.bundle.QuickChecksum;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
 import java.io.File;
@@ -105,7 +105,7 @@ public final class ClassDataArchive {
   }
 
   private static String key(Stream<String> parts) {
-    return Checksum.of(parts.collect(Collectors.joining("\n")));
+    return QuickChecksum.of(parts.collect(Collectors.joining("\n")));
   }
 
   Path folder() {
@@ -168,7 +168,7 @@ public final class ClassDataArchive {
   private static boolean isWhole(Path file) throws IOException {
     Matcher expected = CHECKSUM.matcher(file.getFileName().toString());
     return expected.matches()
-        && Checksum.of(file) == Long.parseLong(expected.group(1), Checksum.HEXADECIMAL);
+        && QuickChecksum.of(file) == Long.parseLong(expected.group(1), QuickChecksum.HEXADECIMAL);
   }
 
   /**

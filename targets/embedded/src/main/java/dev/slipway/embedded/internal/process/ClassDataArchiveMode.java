@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
 import java.util.Locale;
 
@@ -14,7 +14,7 @@ public enum ClassDataArchiveMode {
   OFF;
 
   /** Returns the configured mode. */
-  public static ClassDataArchiveMode of(Configuration configuration) {
+  public static ClassDataArchiveMode of(RunSettings configuration) {
     return valueOf(configuration.value(ConfigurationProperty.ARCHIVE).toUpperCase(Locale.ROOT));
   }
 

@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.internal.configuration.Configuration;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
@@ -37,7 +37,7 @@ public final class ServiceProcess implements AutoCloseable {
 
   private final String name;
   private final ClassDataArchiveMode archiveMode =
-      ClassDataArchiveMode.of(Configuration.ofProcess());
+      ClassDataArchiveMode.of(RunSettings.ofProcess());
   private final PortReservations ports = PortReservations.open();
   private final int port = ports.any();
   private final ClusterDirectory folder;

@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.warm;
 
-import dev.slipway.embedded.internal.bundle.Checksum;
+import dev.slipway.embedded.internal.bundle.QuickChecksum;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class SpecHash {
   }
 
   public String digest() {
-    return Checksum.of(text.toString());
+    return QuickChecksum.of(text.toString());
   }
 
   /** Returns the appended values as text. */

@@ -13,7 +13,7 @@ import static dev.slipway.kubernetes.internal.call.LeaseFields.split;
 
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
-import dev.slipway.core.internal.time.Clock;
+import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
@@ -72,7 +72,7 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
   private final String namespace;
   private final String purpose;
   private final LeaseRenewals renewals;
-  private final Clock clock;
+  private final MachineClock clock;
   private final String identity =
       System.getProperty("user.name")
           + "@"
@@ -115,7 +115,7 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
       String namespace,
       String purpose,
       LeaseRenewals renewals,
-      Clock clock) {
+      MachineClock clock) {
     this.client = client;
 
     this.renewals = renewals;

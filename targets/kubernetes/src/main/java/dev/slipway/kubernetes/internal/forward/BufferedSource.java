@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -110,7 +110,7 @@ final class BufferedSource {
       return;
     }
     if (count > CAPACITY) {
-      throw new ProtocolException(
+      throw new ProtocolViolationException(
           "the header of a Kafka message is longer than " + CAPACITY + " bytes");
     }
     send();

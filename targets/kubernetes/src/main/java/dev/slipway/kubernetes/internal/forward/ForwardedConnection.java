@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.forward;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.io.IOException;
 import java.nio.channels.Channel;
 import java.time.Duration;
@@ -151,7 +151,7 @@ final class ForwardedConnection {
   }
 
   private void report(String direction, IOException e) {
-    if (e instanceof ProtocolException) {
+    if (e instanceof ProtocolViolationException) {
       LOG.warn(
           "{}: closed a forwarded connection after a protocol error: {}", name, e.getMessage());
     } else {

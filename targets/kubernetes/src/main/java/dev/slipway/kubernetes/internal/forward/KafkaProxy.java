@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.forward;
 
 import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
@@ -55,12 +55,12 @@ final class KafkaProxy implements ProxyProtocol {
     while (in.hasMore()) {
       int size = in.int32(0);
       if (size < Integer.BYTES) {
-        throw new ProtocolException("response: " + size + " bytes (expected: at least 4)");
+        throw new ProtocolViolationException("response: " + size + " bytes (expected: at least 4)");
       }
       RequestHeader request = unanswered.poll();
       int correlationId = in.int32(Integer.BYTES);
       if (request == null || request.correlationId() != correlationId) {
-        throw new ProtocolException(
+        throw new ProtocolViolationException(
             "the broker's response has the correlation id %d, which does not match %s"
                 .formatted(correlationId, request == null ? "any pending request" : request));
       }
@@ -75,7 +75,7 @@ final class KafkaProxy implements ProxyProtocol {
   private void rewrite(RequestHeader request, int size, BufferedSource in, ByteStream to)
       throws IOException {
     if (size > MAX_REWRITTEN_BYTES) {
-      throw new ProtocolException(
+      throw new ProtocolViolationException(
           "response: %d bytes to %s (expected: up to %d)"
               .formatted(size, request, MAX_REWRITTEN_BYTES));
     }

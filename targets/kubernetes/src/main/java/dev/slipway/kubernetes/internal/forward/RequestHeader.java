@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.io.IOException;
 
 /**
@@ -24,12 +24,12 @@ record RequestHeader(int size, short apiKey, short version, int correlationId, b
   /**
    * Reads the header of the next request, which stays in the source.
    *
-   * @throws ProtocolException if the header is invalid, or the request must not be forwarded
+   * @throws ProtocolViolationException if the header is invalid, or the request must not be forwarded
    */
   static RequestHeader next(BufferedSource in) throws IOException {
     int size = in.int32(0);
     if (size < HEAD - API_KEY) {
-      throw new ProtocolException("request: " + size + " bytes (expected: at least 8)");
+      throw new ProtocolViolationException("request: " + size + " bytes (expected: at least 8)");
     }
     short apiKey = in.int16(API_KEY);
     short version = in.int16(VERSION);
@@ -42,7 +42,7 @@ record RequestHeader(int size, short apiKey, short version, int correlationId, b
       return new RequestHeader(size, apiKey, UNKNOWN_VERSION, correlationId, true);
     }
     if (!ForwardedApiVersions.forwards(apiKey, version)) {
-      throw new ProtocolException(
+      throw new ProtocolViolationException(
           "the client's request has API key %d in version %d, which port forwarding does not support"
               .formatted(apiKey, version));
     }
@@ -84,7 +84,7 @@ record RequestHeader(int size, short apiKey, short version, int correlationId, b
           return new Varint(value, at);
         }
       }
-      throw new ProtocolException(
+      throw new ProtocolViolationException(
           "a field in the header of the client's request is longer than 2 MB");
     }
   }

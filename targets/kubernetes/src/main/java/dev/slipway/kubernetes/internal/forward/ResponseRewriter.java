@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
@@ -36,9 +36,9 @@ final class ResponseRewriter {
    * Rewrites a response.
    *
    * @param answer the whole response, starting with the correlation id
-   * @throws ProtocolException if the response is malformed
+   * @throws ProtocolViolationException if the response is malformed
    */
-  byte[] rewrite(short apiKey, short version, byte[] answer) throws ProtocolException {
+  byte[] rewrite(short apiKey, short version, byte[] answer) throws ProtocolViolationException {
     ByteBuffer in = ByteBuffer.wrap(answer);
     try {
       return switch (apiKey) {
@@ -54,7 +54,7 @@ final class ResponseRewriter {
                 "Port forwarding does not rewrite responses to API key " + apiKey);
       };
     } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
-      throw new ProtocolException(
+      throw new ProtocolViolationException(
           "the broker's response to API key %d version %d (%d bytes) can't be parsed: %s"
               .formatted(apiKey, version, answer.length, e));
     }

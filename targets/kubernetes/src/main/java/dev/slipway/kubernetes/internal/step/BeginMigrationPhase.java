@@ -19,7 +19,7 @@ import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.StateStore;
 import dev.slipway.kubernetes.internal.call.state.StateField;
@@ -45,12 +45,12 @@ final class BeginMigrationPhase implements DeploymentStep {
   }
 
   @Override
-  public Set<Permission> permissions(Difference difference) {
+  public Set<RbacPermission> permissions(Difference difference) {
     ClusterPlan plan = difference.rendered().plan();
     return Stream.of("get", "patch", "delete")
         .filter(verb -> plan.spec().migration().isPresent())
         .map(verb ->
-            new Permission(
+            new RbacPermission(
                 verb, "", "persistentvolumeclaims", PodNames.namespace(plan, NodeRole.BROKER)))
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }

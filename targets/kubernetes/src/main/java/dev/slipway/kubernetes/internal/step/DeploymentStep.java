@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.Effect;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ interface DeploymentStep {
   }
 
   /** Returns the permissions that this step needs besides those of every deployment. */
-  default Set<Permission> permissions(Difference difference) {
+  default Set<RbacPermission> permissions(Difference difference) {
     return Set.of();
   }
 

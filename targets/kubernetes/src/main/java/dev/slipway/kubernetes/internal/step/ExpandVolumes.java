@@ -8,7 +8,7 @@ import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.ClusterClaims;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.Effect;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.LinkedHashSet;
@@ -39,8 +39,8 @@ final class ExpandVolumes implements DeploymentStep {
   }
 
   @Override
-  public Set<Permission> permissions(Difference difference) {
-    Set<Permission> permissions = new LinkedHashSet<>(difference.volumeExpansion().permissions());
+  public Set<RbacPermission> permissions(Difference difference) {
+    Set<RbacPermission> permissions = new LinkedHashSet<>(difference.volumeExpansion().permissions());
     permissions.addAll(difference.claimAnnotations().permissions());
     return permissions;
   }

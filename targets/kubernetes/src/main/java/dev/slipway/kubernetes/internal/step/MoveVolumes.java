@@ -22,7 +22,7 @@ import dev.slipway.kubernetes.internal.step.replica.MoveSafety;
 import dev.slipway.kubernetes.internal.step.replica.Transfer;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.NameList;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.write.Effect;
 import dev.slipway.kubernetes.internal.call.write.TerminatingClaim;
@@ -237,22 +237,22 @@ final class MoveVolumes implements DeploymentStep {
   }
 
   @Override
-  public Set<Permission> permissions(Difference difference) {
-    Set<Permission> permissions = new LinkedHashSet<>();
+  public Set<RbacPermission> permissions(Difference difference) {
+    Set<RbacPermission> permissions = new LinkedHashSet<>();
     for (VolumeMove move : difference.volumeMoves().open()) {
       String namespace = move.workload().identity().namespace();
       for (String verb : List.of("get", "watch", "create", "delete")) {
-        permissions.add(new Permission(verb, "", "persistentvolumeclaims", namespace));
+        permissions.add(new RbacPermission(verb, "", "persistentvolumeclaims", namespace));
       }
       for (String verb : List.of("create", "patch")) {
-        permissions.add(new Permission(verb, "", "pods", namespace));
+        permissions.add(new RbacPermission(verb, "", "pods", namespace));
       }
-      permissions.add(new Permission("delete", "apps", "statefulsets", namespace));
+      permissions.add(new RbacPermission("delete", "apps", "statefulsets", namespace));
       permissions.addAll(TrialCleanup.permissions(move));
       if (move.workload().role() != NodeRole.BROKER
           && move.claims().values().stream().anyMatch(move::shrinks)) {
         for (String verb : List.of("get", "create")) {
-          permissions.add(new Permission(verb, "", "pods/exec", namespace));
+          permissions.add(new RbacPermission(verb, "", "pods/exec", namespace));
         }
       }
     }

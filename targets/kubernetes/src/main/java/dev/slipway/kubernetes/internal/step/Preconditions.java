@@ -28,7 +28,7 @@ import dev.slipway.kubernetes.internal.step.preflight.UnsupportedChanges;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
 import dev.slipway.kubernetes.internal.call.session.NameList;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
@@ -83,7 +83,7 @@ public final class Preconditions {
             .toList());
   }
 
-  private void requirePermissions(RenderedPlan rendered, Set<Permission> permissions) {
+  private void requirePermissions(RenderedPlan rendered, Set<RbacPermission> permissions) {
     new RequiredPermissions(target.client(), requests).check(rendered.plan().name(), permissions);
   }
 
@@ -189,8 +189,8 @@ public final class Preconditions {
     DeploymentSteps.ALL.forEach(step -> step.requireConsent(cluster));
   }
 
-  private Set<Permission> permissions(Difference difference, Set<String> created) {
-    Set<Permission> permissions =
+  private Set<RbacPermission> permissions(Difference difference, Set<String> created) {
+    Set<RbacPermission> permissions =
         RequiredPermissions.of(difference.rendered(), created, target.version());
     DeploymentSteps.ALL.forEach(step -> permissions.addAll(step.permissions(difference)));
     return permissions;

@@ -19,7 +19,7 @@ import dev.slipway.kubernetes.internal.step.preflight.OldListenerCheck;
 import dev.slipway.kubernetes.internal.step.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.write.Acceptance;
 import dev.slipway.kubernetes.internal.call.write.Effect;
@@ -65,7 +65,7 @@ final class RemoveObsoleteObjects implements DeploymentStep {
   }
 
   @Override
-  public Set<Permission> permissions(Difference difference) {
+  public Set<RbacPermission> permissions(Difference difference) {
     return RequiredPermissions.toDelete(difference.leftovers());
   }
 

@@ -14,7 +14,7 @@ import dev.slipway.kubernetes.internal.change.detail.Cause;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.detail.Statement;
-import dev.slipway.kubernetes.internal.change.detail.Value;
+import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.step.difference.OutdatedPods;
@@ -305,9 +305,9 @@ final class RestartCauses {
         && value.after().equals(ofCluster(rendered.plan().spec(), path));
   }
 
-  private static Optional<Value> ofCluster(ClusterSpec spec, FieldPath path) {
+  private static Optional<ChangeValue> ofCluster(ClusterSpec spec, FieldPath path) {
     Map<String, String> values = path.name(1).equals("labels") ? spec.labels() : spec.annotations();
-    return Optional.ofNullable(values.get(path.name(2))).map(Value::of);
+    return Optional.ofNullable(values.get(path.name(2))).map(ChangeValue::of);
   }
 
   /** Returns the position of a cause. A diff prints only the first ones. */

@@ -4,7 +4,7 @@ import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.step.apply.ProvisionedVolumes;
 import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -31,7 +31,7 @@ record TrialCleanup(Rollout rollout) {
   private static final String REQUESTED = "volume.kubernetes.io/storage-provisioner";
 
   /** Returns the permissions for the volumes of trials, unless their class deletes them. */
-  static List<Permission> permissions(VolumeMove move) {
+  static List<RbacPermission> permissions(VolumeMove move) {
     return deletesVolumes(move) ? List.of() : ofVolumes("get", "list", "watch", "patch");
   }
 
@@ -42,8 +42,8 @@ record TrialCleanup(Rollout rollout) {
         .isPresent();
   }
 
-  private static List<Permission> ofVolumes(String... verbs) {
-    return Stream.of(verbs).map(verb -> new Permission(verb, "", "persistentvolumes", "")).toList();
+  private static List<RbacPermission> ofVolumes(String... verbs) {
+    return Stream.of(verbs).map(verb -> new RbacPermission(verb, "", "persistentvolumes", "")).toList();
   }
 
   /** Runs work with trials, and leaves none of their objects if it fails. */

@@ -4,7 +4,7 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.time.Clock;
+import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -33,7 +33,7 @@ class ClusterLeaseTest {
 
   private static ClusterLease lease(String cluster, String purpose) {
     return new ClusterLease(
-        API.client(), cluster, "default", purpose, new LeaseRenewals(), Clock.system());
+        API.client(), cluster, "default", purpose, new LeaseRenewals(), MachineClock.system());
   }
 
   private static ProgressTracker shortTracker() {

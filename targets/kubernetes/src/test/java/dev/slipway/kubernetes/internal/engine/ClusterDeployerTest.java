@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.ApplyException;
@@ -49,7 +49,7 @@ class ClusterDeployerTest {
 
   private static TargetContext context(ClusterSpec spec) {
     return TargetContext.of(
-        TargetOptions.of(API.client(), Timeout.exact(LIMIT), progress -> {}), ClusterRef.of(spec));
+        TargetOptions.of(API.client(), WaitLimit.exact(LIMIT), progress -> {}), ClusterRef.of(spec));
   }
 
   private static void apply(ClusterSpec spec) {

@@ -4,7 +4,7 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -344,7 +344,7 @@ class DeletionTest {
 
   private TargetContext context(ClusterSpec spec, Duration limit) {
     return TargetContext.of(
-        TargetOptions.of(API.client(), Timeout.exact(limit), this::addMessage),
+        TargetOptions.of(API.client(), WaitLimit.exact(limit), this::addMessage),
         ClusterRef.of(spec));
   }
 

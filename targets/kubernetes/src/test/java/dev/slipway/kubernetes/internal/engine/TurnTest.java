@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.internal.time.Clock;
+import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Stopwatch;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +38,7 @@ class TurnTest {
     }
   }
 
-  private static final class ManualClock implements Clock {
+  private static final class ManualClock implements MachineClock {
     private long now;
 
     @Override

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -65,23 +65,23 @@ class RequestHeaderTest {
   @Test
   void refusesUnadvertisedVersion() {
     assertThatThrownBy(() -> RequestHeader.next(source(0, 0, 0, 9, 0, 1, 0, 16, 0, 0, 0, 5, 1)))
-        .isInstanceOf(ProtocolException.class)
+        .isInstanceOf(ProtocolViolationException.class)
         .hasMessage(
             "the client's request has API key 1 in version 16, which port forwarding does not support");
     assertThatThrownBy(() -> RequestHeader.next(source(0, 0, 0, 9, 0, 78, 0, 1, 0, 0, 0, 5, 1)))
-        .isInstanceOf(ProtocolException.class);
+        .isInstanceOf(ProtocolViolationException.class);
   }
 
   @Test
   void refusesInvalidRequest() {
     // An HTTP request looks like a request with an unknown API key.
     assertThatThrownBy(() -> RequestHeader.next(source("GET / HTTP/1.1\r\n\r\n".getBytes(UTF_8))))
-        .isInstanceOf(ProtocolException.class);
+        .isInstanceOf(ProtocolViolationException.class);
     assertThatThrownBy(() -> RequestHeader.next(source(0, 0, 0, 7, 0, 1, 0, 16, 0, 0, 0)))
-        .isInstanceOf(ProtocolException.class)
+        .isInstanceOf(ProtocolViolationException.class)
         .hasMessage("request: 7 bytes (expected: at least 8)");
     assertThatThrownBy(() -> RequestHeader.next(source(-1, 0, 0, 7, 0, 1, 0, 16, 0, 0, 0)))
-        .isInstanceOf(ProtocolException.class);
+        .isInstanceOf(ProtocolViolationException.class);
     assertThatThrownBy(() -> RequestHeader.next(source(0, 0, 0, 9, 0, 3)))
         .isInstanceOf(EOFException.class);
   }

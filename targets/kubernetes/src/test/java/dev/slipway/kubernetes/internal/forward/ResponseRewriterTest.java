@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.internal.forward.stream.ProtocolException;
+import dev.slipway.kubernetes.internal.forward.stream.ProtocolViolationException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -106,7 +106,7 @@ class ResponseRewriterTest {
   private void rewriteOrRefuse(Message message, byte[] response) {
     try {
       rewriter.rewrite(message.api.id, message.version, response);
-    } catch (ProtocolException e) {
+    } catch (ProtocolViolationException e) {
       assertThat(e).hasMessageContaining("can't be parsed");
     }
   }

@@ -4,7 +4,7 @@ import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ProbeResult;
@@ -31,7 +31,7 @@ public record Verification(TargetContext target, ClusterPlan plan, StrimziAccess
   private static final Duration RESPONSE = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofMillis(200);
 
-  public VerificationReport run(Timeout limit) {
+  public VerificationReport run(WaitLimit limit) {
     Deadline time = limit.start();
     ExternalAddresses addresses = new ExternalAddresses(target.client(), plan);
     ClusterPlan brokers =

@@ -4,7 +4,7 @@ import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.OAuthSpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  *
  * @param kafka the resource of the cluster
  */
-record AuthenticationReader(Field kafka, Field authentication) {
+record AuthenticationReader(ResourceField kafka, ResourceField authentication) {
   private static final Pattern JAAS_OPTION = Pattern.compile("([\\w.]++)\\s*+=\\s*+\"([^\"]*+)\"");
   private static final String DEFAULT_AUD = "kafka";
 
   void read(ListenerSecuritySpec.Builder listener) {
-    Field type = authentication.get("type");
+    ResourceField type = authentication.get("type");
     Optional<OAuthSpec> provider =
         type.is("oauth") ? provider() : type.is("custom") ? customProvider() : Optional.empty();
     Optional<String> ca =
@@ -61,10 +61,10 @@ record AuthenticationReader(Field kafka, Field authentication) {
         .forEach(option -> authentication.get(option).consume("true"));
     authentication.get("checkAudience").skip();
     authentication.get("userNameClaim").text().ifPresent(provider::userClaim);
-    for (Field ca :
+    for (ResourceField ca :
         authentication.get("tlsTrustedCertificates").items().stream().limit(1).toList()) {
       provider.ca(ca.get("secretName").required());
-      Field key = ca.get("certificate").or(ca.get("pattern"));
+      ResourceField key = ca.get("certificate").or(ca.get("pattern"));
       if (!key.consume("ca.crt")) {
         key.omit("Slipway reads the CA from the key ca.crt of this Secret");
       }
@@ -92,8 +92,8 @@ record AuthenticationReader(Field kafka, Field authentication) {
 
   /** Reads the options of Strimzi's own login module. */
   private Optional<OAuthSpec> customProvider() {
-    Field settings = authentication.get("listenerConfig");
-    Field login = settings.get("oauthbearer.sasl.jaas.config");
+    ResourceField settings = authentication.get("listenerConfig");
+    ResourceField login = settings.get("oauthbearer.sasl.jaas.config");
     Map<String, String> options = new TreeMap<>();
     JAAS_OPTION
         .matcher(login.peek().orElse(""))
@@ -137,7 +137,7 @@ record AuthenticationReader(Field kafka, Field authentication) {
   }
 
   private Optional<String> customCa() {
-    Field settings = authentication.get("listenerConfig");
+    ResourceField settings = authentication.get("listenerConfig");
     Optional<String> ca =
         settings
             .get("ssl.truststore.location")
@@ -154,8 +154,8 @@ record AuthenticationReader(Field kafka, Field authentication) {
 
   /** Returns the Secret that brokers mount with a file, if that is its key {@code ca.crt}. */
   private Optional<String> mountedCa(String file) {
-    Field template = kafka.get("spec", "kafka", "template");
-    for (Field mount : template.get("kafkaContainer", "volumeMounts").items()) {
+    ResourceField template = kafka.get("spec", "kafka", "template");
+    for (ResourceField mount : template.get("kafkaContainer", "volumeMounts").items()) {
       if (file.equals(mount.get("mountPath").peek().orElse("") + "/ca.crt")) {
         return template.get("pod", "volumes").items().stream()
             .filter(volume -> volume.get("name").hasContentOf(mount.get("name")))

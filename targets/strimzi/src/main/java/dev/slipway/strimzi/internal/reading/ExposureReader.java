@@ -8,7 +8,7 @@ import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.exposure.TlsPassthrough;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.rendering.ListenerRenderer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * @param isRendered whether Slipway has rendered the resource
  */
 record ExposureReader(
-    Field listener, List<Integer> brokerIds, String namespace, boolean isRendered) {
-  private Field option(String key) {
+    ResourceField listener, List<Integer> brokerIds, String namespace, boolean isRendered) {
+  private ResourceField option(String key) {
     return listener.get("configuration", key);
   }
 
@@ -47,22 +47,22 @@ record ExposureReader(
   }
 
   /** Returns an option of every broker, in the order of the ids; empty unless all have it. */
-  private List<Field> ofBrokers(String key) {
-    Map<Integer, Field> options = new HashMap<>();
-    for (Field broker : option("brokers").items()) {
+  private List<ResourceField> ofBrokers(String key) {
+    Map<Integer, ResourceField> options = new HashMap<>();
+    for (ResourceField broker : option("brokers").items()) {
       broker.get("broker").number(0).ifPresent(id -> options.put(id, broker.get(key)));
     }
-    List<Field> all =
+    List<ResourceField> all =
         brokerIds.stream()
             .flatMap(id -> Stream.ofNullable(options.get(id)))
-            .filter(Field::exists)
+            .filter(ResourceField::exists)
             .toList();
     return all.size() == brokerIds.size() ? all : List.of();
   }
 
   /** Returns the port of the first broker, if those of the others follow it in equal steps. */
   private Optional<Integer> firstPort(String key, int step) {
-    List<Field> ports = ofBrokers(key);
+    List<ResourceField> ports = ofBrokers(key);
     String text = ports.isEmpty() ? "" : ports.get(0).peek().orElse("");
     if (!text.matches("\\d{1,5}")) {
       return Optional.empty();
@@ -73,17 +73,17 @@ record ExposureReader(
         return Optional.empty();
       }
     }
-    ports.forEach(Field::skip);
+    ports.forEach(ResourceField::skip);
     return Optional.of(first);
   }
 
   private String[] hosts() {
-    List<String> hosts = ofBrokers("advertisedHost").stream().map(Field::required).toList();
+    List<String> hosts = ofBrokers("advertisedHost").stream().map(ResourceField::required).toList();
     return (Set.copyOf(hosts).size() == 1 ? hosts.subList(0, 1) : hosts).toArray(String[]::new);
   }
 
   /** Returns the template that gives the value of each broker, and counts the values as read. */
-  private Optional<String> template(List<Field> values) {
+  private Optional<String> template(List<ResourceField> values) {
     String first = values.isEmpty() ? "" : values.get(0).peek().orElse("");
     String id = brokerIds.get(0).toString();
     List<String> candidates = new ArrayList<>();
@@ -102,12 +102,12 @@ record ExposureReader(
                             .get(i)
                             .is(text.replace(HostSource.Template.ID, brokerIds.get(i).toString()))))
             .findFirst();
-    found.ifPresent(text -> values.forEach(Field::skip));
+    found.ifPresent(text -> values.forEach(ResourceField::skip));
     return found;
   }
 
   /** Returns the entries that are equal in all of these maps, and counts them as read. */
-  private static Map<String, String> common(List<Field> maps) {
+  private static Map<String, String> common(List<ResourceField> maps) {
     Map<String, String> common = new TreeMap<>();
     for (String key : maps.isEmpty() ? Set.<String>of() : maps.get(0).entries().keySet()) {
       String value = maps.get(0).get(key).peek().orElseThrow();
@@ -119,7 +119,7 @@ record ExposureReader(
     return common;
   }
 
-  private List<Field> withBootstrap(String key) {
+  private List<ResourceField> withBootstrap(String key) {
     return Stream.concat(ofBrokers(key).stream(), Stream.of(option("bootstrap").get(key))).toList();
   }
 
@@ -132,7 +132,7 @@ record ExposureReader(
     // Clients send the advertised host, so it has to be that of the route.
     option("advertisedHostTemplate")
         .consume(hosts.get().replace(HostSource.Template.ID, "{nodeId}"));
-    List<Field> advertised = ofBrokers("advertisedHost");
+    List<ResourceField> advertised = ofBrokers("advertisedHost");
     for (int i = 0; i < advertised.size(); i++) {
       advertised
           .get(i)
@@ -161,7 +161,7 @@ record ExposureReader(
       }
       return hosts.viaIngress(option("class").text().orElse("nginx"));
     }
-    Field gateway =
+    ResourceField gateway =
         option("parentRefs").items().stream()
             .findFirst()
             .orElseThrow(() -> option("parentRefs").invalid("a Gateway"));
@@ -181,7 +181,7 @@ record ExposureReader(
   }
 
   private Optional<String> hostTemplate(String key) {
-    Field template = option(key);
+    ResourceField template = option(key);
     String text = template.peek().orElse("").replace("{nodeId}", HostSource.Template.ID);
     if (!text.matches("[^{]*(\\{id}[^{]*)+")) {
       return Optional.empty();
@@ -203,7 +203,7 @@ record ExposureReader(
         firstPort("nodePort", 1)
             .map(Exposures.nodePortPerBroker()::from)
             .orElseGet(Exposures::nodePortPerBroker);
-    Field bootstrap = option("bootstrap").get("nodePort");
+    ResourceField bootstrap = option("bootstrap").get("nodePort");
     if (!bootstrap.exists()) {
       omitBootstrap(
           "give clients the addresses of the brokers, or set configuration.bootstrap.nodePort");
@@ -225,7 +225,7 @@ record ExposureReader(
     return ports;
   }
 
-  private static NodePortPerBroker bootstrapPort(NodePortPerBroker ports, Field port) {
+  private static NodePortPerBroker bootstrapPort(NodePortPerBroker ports, ResourceField port) {
     return port.as(text -> ports.bootstrapPort(port.number(1).orElseThrow())).orElse(ports);
   }
 
@@ -239,7 +239,7 @@ record ExposureReader(
       omitBootstrap("to keep it, set configuration.createBootstrapService to true");
     }
     option("externalTrafficPolicy").consume("Cluster");
-    for (Field range : option("loadBalancerSourceRanges").items()) {
+    for (ResourceField range : option("loadBalancerSourceRanges").items()) {
       balancers = balancers.sourceRange(range.required());
     }
     // Under Strimzi, each load balancer has the listener's port.
@@ -248,7 +248,7 @@ record ExposureReader(
     balancers = withNames(isRendered ? balancers : balancers.port(port));
     balancers =
         balancers.addresses(
-            ofBrokers("loadBalancerIP").stream().map(Field::required).toArray(String[]::new));
+            ofBrokers("loadBalancerIP").stream().map(ResourceField::required).toArray(String[]::new));
     balancers = option("externalTrafficPolicy").consume("Local") ? balancers.local() : balancers;
     return option("allocateLoadBalancerNodePorts").consume("false")
         ? balancers.withoutNodePorts()
@@ -257,7 +257,7 @@ record ExposureReader(
 
   /** Adds the advertised hosts, the bootstrap load balancer and the annotations. */
   private LoadBalancerPerBroker withNames(LoadBalancerPerBroker unnamed) {
-    List<Field> hosts = ofBrokers("advertisedHost");
+    List<ResourceField> hosts = ofBrokers("advertisedHost");
     LoadBalancerPerBroker balancers =
         hostTemplate()
             .or(() -> template(hosts))
@@ -265,26 +265,26 @@ record ExposureReader(
             .orElseGet(() ->
                 hosts.isEmpty()
                     ? unnamed
-                    : unnamed.hosts(hosts.stream().map(Field::required).toArray(String[]::new)));
+                    : unnamed.hosts(hosts.stream().map(ResourceField::required).toArray(String[]::new)));
     boolean hasBootstrap = hasBootstrapLoadBalancer();
     balancers = hasBootstrap ? bootstrapLoadBalancer(balancers) : balancers;
-    List<Field> annotations = ofBrokers("annotations");
+    List<ResourceField> annotations = ofBrokers("annotations");
     Map<String, String> ofAll =
         annotations.isEmpty()
             ? Map.of()
             : common(hasBootstrap ? withBootstrap("annotations") : annotations);
     for (String key :
         annotations.isEmpty() ? Set.<String>of() : annotations.get(0).entries().keySet()) {
-      List<Field> values = annotations.stream().map(ofBroker -> ofBroker.get(key)).toList();
+      List<ResourceField> values = annotations.stream().map(ofBroker -> ofBroker.get(key)).toList();
       Optional<String> ofBroker = brokerAnnotation(values, hosts);
       if (ofAll.containsKey(key)) {
         balancers = balancers.annotation(key, ofAll.get(key));
       } else if (ofBroker.isPresent()) {
-        values.forEach(Field::skip);
+        values.forEach(ResourceField::skip);
         balancers = balancers.brokerAnnotation(key, ofBroker.get());
       }
     }
-    for (Map.Entry<String, Field> own :
+    for (Map.Entry<String, ResourceField> own :
         option("bootstrap").get("annotations").entries().entrySet()) {
       if (hasBootstrap && !ofAll.containsKey(own.getKey())) {
         balancers = balancers.bootstrapAnnotation(own.getKey(), own.getValue().required());
@@ -298,7 +298,7 @@ record ExposureReader(
    * default.
    */
   private boolean hasBootstrapLoadBalancer() {
-    Field bootstrap = option("bootstrap");
+    ResourceField bootstrap = option("bootstrap");
     return !option("createBootstrapService").is("false")
         && (option("createBootstrapService").is("true")
             || bootstrapHost(listener).isPresent()
@@ -316,7 +316,7 @@ record ExposureReader(
             () -> balancers.bootstrapAddress().isPresent() ? balancers : balancers.withBootstrap());
   }
 
-  private Optional<String> brokerAnnotation(List<Field> values, List<Field> hosts) {
+  private Optional<String> brokerAnnotation(List<ResourceField> values, List<ResourceField> hosts) {
     if (!hosts.isEmpty()
         && IntStream.range(0, hosts.size())
             .allMatch(i -> values.get(i).hasContentOf(hosts.get(i)))) {
@@ -328,8 +328,8 @@ record ExposureReader(
   }
 
   /** Returns the DNS name of a listener's bootstrap load balancer: its last alternative name. */
-  static Optional<Field> bootstrapHost(Field listener) {
-    Field options = listener.get("configuration");
+  static Optional<ResourceField> bootstrapHost(ResourceField listener) {
+    ResourceField options = listener.get("configuration");
     return options.get("bootstrap", "alternativeNames").items().stream()
         .reduce((earlier, last) -> last)
         .filter(name ->

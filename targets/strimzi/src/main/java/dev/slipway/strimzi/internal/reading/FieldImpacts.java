@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.verify.internal.existing.SettingImpacts;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ final class FieldImpacts {
   }
 
   /** Returns the worst impact of the values in an omitted field. */
-  static Impact of(Field.Omission omission) {
+  static Impact of(ResourceField.Omission omission) {
     if (!omission.hasEffect()) {
       return Impact.OTHER;
     }

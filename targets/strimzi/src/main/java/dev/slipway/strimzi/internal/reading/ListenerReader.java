@@ -9,7 +9,7 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.kubernetes.internal.render.label.InternalLabels;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,17 +28,17 @@ final class ListenerReader {
   private static final String INTERNAL = "internal";
 
   /** The listeners for clients, by their names in the specification. */
-  private final Map<String, Field> ofClients = new LinkedHashMap<>();
+  private final Map<String, ResourceField> ofClients = new LinkedHashMap<>();
 
-  private final List<Field> all;
-  private final Field kafka;
+  private final List<ResourceField> all;
+  private final ResourceField kafka;
   private final String namespace;
-  private final List<Field> omitted = new ArrayList<>();
+  private final List<ResourceField> omitted = new ArrayList<>();
   private boolean restrictsBrokers;
   private final Set<Integer> ports = new HashSet<>();
 
-  ListenerReader(Field kafka, String namespace) {
-    Field listeners = kafka.get("spec", "kafka", "listeners");
+  ListenerReader(ResourceField kafka, String namespace) {
+    ResourceField listeners = kafka.get("spec", "kafka", "listeners");
     this.kafka = kafka;
     this.namespace = namespace;
     all = listeners.items();
@@ -48,7 +48,7 @@ final class ListenerReader {
     all.forEach(listener -> ports.add(port(listener)));
   }
 
-  private static int port(Field listener) {
+  private static int port(ResourceField listener) {
     return listener.get("port").number(1).orElseThrow(() -> listener.get("port").invalid("a port"));
   }
 
@@ -58,11 +58,11 @@ final class ListenerReader {
 
   /** Sets the ports of the brokers, and adds the other listeners to the cluster. */
   void read(KafkaSpec.Builder kafka, ClusterSpec.Builder cluster, List<Integer> brokerIds) {
-    List<Field> inside =
+    List<ResourceField> inside =
         all.stream().filter(listener -> listener.get("type").required().equals(INTERNAL)).toList();
-    Optional<Field> client =
+    Optional<ResourceField> client =
         inside.stream().min(Comparator.comparing(listener -> !name(listener).equals(CLIENT)));
-    Optional<Field> internal =
+    Optional<ResourceField> internal =
         inside.stream()
             .filter(listener -> isRendered() && name(listener).equals(INTERNAL))
             .filter(listener -> client.map(ListenerReader::name).equals(Optional.of(CLIENT)))
@@ -73,7 +73,7 @@ final class ListenerReader {
         internal
             .map(ListenerReader::port)
             .orElseGet(() -> freePort(KafkaSpec.DEFAULT_INTERNAL_PORT)));
-    for (Field listener : all) {
+    for (ResourceField listener : all) {
       if (client.equals(Optional.of(listener))) {
         add(CLIENT, listener);
       } else if (internal.equals(Optional.of(listener))) {
@@ -88,7 +88,7 @@ final class ListenerReader {
     new PeerReader(namespace).read(ofClients, restrictsBrokers).ifPresent(cluster::networkPolicies);
   }
 
-  private Optional<ListenerSpec> read(Field listener, List<Integer> brokerIds) {
+  private Optional<ListenerSpec> read(ResourceField listener, List<Integer> brokerIds) {
     boolean isForPods = isForPods(listener);
     boolean isTaken =
         Set.of(CLIENT, INTERNAL, "controller").contains(name(listener))
@@ -128,8 +128,8 @@ final class ListenerReader {
   /**
    * Checks whether a listener needs no exposure. Slipway renders forwarded ports in the same way.
    */
-  private boolean isForPods(Field listener) {
-    Field metadata = kafka.get("metadata");
+  private boolean isForPods(ResourceField listener) {
+    ResourceField metadata = kafka.get("metadata");
     String marked = metadata.get("annotations", ResourceRenderer.POD_LISTENERS).peek().orElse("");
     return listener.get("type").is(INTERNAL)
         && (!isRendered() || List.of(marked.split(" ", -1)).contains(name(listener)));
@@ -139,11 +139,11 @@ final class ListenerReader {
     return kafka.get("metadata", "labels", InternalLabels.MANAGED_BY).is(InternalLabels.SLIPWAY);
   }
 
-  private static String name(Field listener) {
+  private static String name(ResourceField listener) {
     return listener.get("name").required();
   }
 
-  private void add(String name, Field listener) {
+  private void add(String name, ResourceField listener) {
     ofClients.put(name, listener);
     if (!name.equals(name(listener))) {
       listener.get("name").note("the specification calls this listener " + name);
@@ -208,16 +208,16 @@ final class ListenerReader {
             .anyMatch(first -> !first.equals(own.get()));
   }
 
-  private static void readEncryption(Field listener, ListenerSecuritySpec.Builder options) {
+  private static void readEncryption(ResourceField listener, ListenerSecuritySpec.Builder options) {
     if (!listener.get("tls").consume("true")) {
       options.plaintext("as under Strimzi");
       return;
     }
-    Optional<Field> bootstrap = ExposureReader.bootstrapHost(listener);
+    Optional<ResourceField> bootstrap = ExposureReader.bootstrapHost(listener);
     listener.get("configuration", "bootstrap", "alternativeNames").items().stream()
         .filter(host -> bootstrap.filter(host::hasContentOf).isEmpty())
         .forEach(host -> options.host(host.required()));
-    Field certificate = listener.get("configuration", "brokerCertChainAndKey");
+    ResourceField certificate = listener.get("configuration", "brokerCertChainAndKey");
     if (certificate.get("certificate").consume("tls.crt")
         && certificate.get("key").consume("tls.key")) {
       options.certificate(certificate.get("secretName").required());

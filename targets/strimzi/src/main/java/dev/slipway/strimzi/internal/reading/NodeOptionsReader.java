@@ -5,7 +5,7 @@ import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.ResourcesSpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.kubernetes.internal.render.template.PodTemplateReader;
 import java.util.HashMap;
 import java.util.List;
@@ -34,17 +34,17 @@ record NodeOptionsReader(String place, SettingsReader settings) {
    * @param labels the labels that the operator gives to the pods
    */
   void read(
-      List<Field> pools,
-      Field inherited,
+      List<ResourceField> pools,
+      ResourceField inherited,
       String container,
       Map<String, String> labels,
       NodeSpec.Builder<?> builder,
       OptionalInt firstId) {
-    Field nodes = pools.get(0);
-    Function<String, Field> option = key -> nodes.get(key).or(inherited.get(key));
-    Function<String, Field> template =
+    ResourceField nodes = pools.get(0);
+    Function<String, ResourceField> option = key -> nodes.get(key).or(inherited.get(key));
+    Function<String, ResourceField> template =
         key -> nodes.get("template", key).or(inherited.get("template", key));
-    Field pod = template.apply("pod");
+    ResourceField pod = template.apply("pod");
     StorageReader.read(
             pools.stream().map(pool -> pool.get("storage").or(inherited.get("storage"))).toList())
         .ifPresent(builder::storage);
@@ -56,7 +56,7 @@ record NodeOptionsReader(String place, SettingsReader settings) {
     PodSpec.Builder options = pod.guarded(() -> reader.options(template.apply(container)));
     LayoutSpec.Builder layout = LayoutSpec.builder();
     firstId.ifPresent(layout::firstId);
-    Field user = pod.get("securityContext");
+    ResourceField user = pod.get("securityContext");
     if (!user.get("runAsUser").peek().equals(Optional.of("0"))) {
       user.get("runAsUser")
           .number(1)
@@ -87,7 +87,7 @@ record NodeOptionsReader(String place, SettingsReader settings) {
     builder.pod(options.build());
   }
 
-  private ResourcesSpec resources(Field resources, Field jvm) {
+  private ResourcesSpec resources(ResourceField resources, ResourceField jvm) {
     ResourcesSpec.Builder builder = PodTemplateReader.resources(resources);
     jvm.get("-Xmx")
         .as(NodeOptionsReader::heap)

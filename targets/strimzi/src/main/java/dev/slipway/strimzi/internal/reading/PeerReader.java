@@ -4,7 +4,7 @@ import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.network.NetworkPeers;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ record PeerReader(String namespace) {
    *
    * @param listeners the listeners for clients, by their names in the specification
    */
-  Optional<NetworkPolicySpec> read(Map<String, Field> listeners, boolean restrictsBrokers) {
+  Optional<NetworkPolicySpec> read(Map<String, ResourceField> listeners, boolean restrictsBrokers) {
     Map<String, List<NetworkPeerSpec>> peers = new LinkedHashMap<>();
     listeners.forEach((name, listener) -> peers.put(name, peers(name, listener)));
     NetworkPolicySpec.Builder policies = NetworkPolicySpec.builder();
@@ -45,8 +45,8 @@ record PeerReader(String namespace) {
         .filter(read -> restrictsBrokers || !read.clients().isEmpty());
   }
 
-  private List<NetworkPeerSpec> peers(String name, Field listener) {
-    Field peers = listener.get("networkPolicyPeers");
+  private List<NetworkPeerSpec> peers(String name, ResourceField listener) {
+    ResourceField peers = listener.get("networkPolicyPeers");
     if (listener.get("type").is("nodeport") || listener.get("type").is("loadbalancer")) {
       peers.omit("the listener is open to all addresses, since a specification selects only pods");
       return List.of();
@@ -57,7 +57,7 @@ record PeerReader(String namespace) {
       return List.of();
     }
     List<NetworkPeerSpec> read = new ArrayList<>();
-    for (Field peer : peers.items()) {
+    for (ResourceField peer : peers.items()) {
       if (!hasOnlyLabels(peer)) {
         peer.omit(
             "this peer is left out, since a specification selects pods only by matchLabels; a listener without peers is open");
@@ -68,18 +68,18 @@ record PeerReader(String namespace) {
     return Collections.unmodifiableList(read);
   }
 
-  private static boolean hasOnlyLabels(Field peer) {
+  private static boolean hasOnlyLabels(ResourceField peer) {
     return !peer.get("ipBlock").exists()
         && SELECTORS.stream().allMatch(key -> peer.get(key, "matchExpressions").items().isEmpty());
   }
 
-  private static boolean selectsAllPods(Field peer) {
+  private static boolean selectsAllPods(ResourceField peer) {
     return hasOnlyLabels(peer)
         && peer.get("namespaceSelector").exists()
         && SELECTORS.stream().allMatch(key -> peer.get(key, "matchLabels").entries().isEmpty());
   }
 
-  private NetworkPeerSpec peer(String listener, Field peer) {
+  private NetworkPeerSpec peer(String listener, ResourceField peer) {
     NetworkPeerSpec.Builder read = NetworkPeerSpec.builder();
     if (!listener.equals("client")) {
       read.listener(listener);

@@ -4,7 +4,7 @@ import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.verify.internal.existing.Omissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +32,9 @@ final class RankedOmissions {
    * @throws IllegalArgumentException if there are too many
    */
   RankedOmissions(
-      List<Field> resources, List<SettingsReader.Corrected> corrected, List<Problem> errors) {
-    for (Field resource : resources) {
-      for (Field.Omission omission : resource.omissions()) {
+      List<ResourceField> resources, List<SettingsReader.Corrected> corrected, List<Problem> errors) {
+    for (ResourceField resource : resources) {
+      for (ResourceField.Omission omission : resource.omissions()) {
         if (all.size() == MAX_OMISSIONS) {
           throw new IllegalArgumentException(
               "The resources have more than "
@@ -49,14 +49,14 @@ final class RankedOmissions {
     for (SettingsReader.Corrected setting : corrected) {
       Impact impact = setting.correction().impact();
       add(
-          new Field.Omission(setting.field(), setting.correction().reason(), true),
+          new ResourceField.Omission(setting.field(), setting.correction().reason(), true),
           impact,
           impact != Impact.OTHER);
     }
     errors.forEach(error -> all.add(Omissions.of(error)));
   }
 
-  private void add(Field.Omission omission, Impact impact, boolean mayBeNoticed) {
+  private void add(ResourceField.Omission omission, Impact impact, boolean mayBeNoticed) {
     all.add(new Omission(impact, omission.toString()));
     if (mayBeNoticed && OF_CLIENTS.matcher(omission.subject()).matches()) {
       stored.add(new Omission(impact, omission.subject() + ": " + omission.reason()));

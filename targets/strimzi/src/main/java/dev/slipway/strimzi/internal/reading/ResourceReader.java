@@ -14,7 +14,7 @@ import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.kubernetes.KubernetesResources;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.kubernetes.internal.render.template.PodTemplateReader;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
@@ -47,8 +47,8 @@ public final class ResourceReader {
           "strimzi\\.io/((kraft|node-pools)=(en|dis)abled|managed=true|pause-reconciliation=false)");
 
   private final ResourceSelection resources;
-  private final Field kafka;
-  private final Field brokers;
+  private final ResourceField kafka;
+  private final ResourceField brokers;
   private final Names names;
   private final ApiVersion api;
   private final SettingsReader settings;
@@ -68,7 +68,7 @@ public final class ResourceReader {
     this.api = api(kafka.get("apiVersion"));
   }
 
-  private static ApiVersion api(Field version) {
+  private static ApiVersion api(ResourceField version) {
     for (ApiVersion known : ApiVersion.values()) {
       if (version.is(Kind.KAFKA.apiVersion(known))) {
         return known;
@@ -84,7 +84,7 @@ public final class ResourceReader {
    *
    * @throws IllegalArgumentException with the place, if the resources describe no cluster
    */
-  public static Result read(List<Field> resources, Optional<String> name, String source) {
+  public static Result read(List<ResourceField> resources, Optional<String> name, String source) {
     ResourceSelection selected = ResourceSelection.of(resources, name, source);
     SettingCorrections corrections = new SettingCorrections();
     SettingsReader settings = new SettingsReader(corrections);
@@ -102,7 +102,7 @@ public final class ResourceReader {
   /** Reads a cluster from the resources of an API server. */
   public static Result read(Stream<Resource> live, String name) {
     return read(
-        live.map(resource -> Field.root(resource.json(), node -> "")).toList(),
+        live.map(resource -> ResourceField.root(resource.json(), node -> "")).toList(),
         Optional.of(name),
         "");
   }
@@ -135,8 +135,8 @@ public final class ResourceReader {
     Map<String, String> ofBrokers = settings.ofBrokers(brokers.get("config"), api);
     builder.settings(ofBrokers);
     Set<String> topics = new HashSet<>();
-    for (Field topic : resources.all(Kind.TOPIC)) {
-      Field name = topic.get("spec", "topicName").or(topic.get("metadata", "name"));
+    for (ResourceField topic : resources.all(Kind.TOPIC)) {
+      ResourceField name = topic.get("spec", "topicName").or(topic.get("metadata", "name"));
       if (!AclFormats.isTopic(ResourceSelection.requireText(name))) {
         throw name.invalid(
             "the name of a topic: at most 249 letters, digits, dots, hyphens and underscores");
@@ -160,7 +160,7 @@ public final class ResourceReader {
   }
 
   /** Lists the annotations for the operator that weren't read. */
-  private static void omitAnnotations(Field resource) {
+  private static void omitAnnotations(ResourceField resource) {
     resource
         .get("metadata", "annotations")
         .entries()
@@ -176,16 +176,16 @@ public final class ResourceReader {
 
   /** Reads the quorum and the brokers, and returns the ids of the brokers. */
   private List<Integer> nodes(KafkaSpec.Builder builder) {
-    Field annotations = kafka.get("metadata", "annotations");
-    Field servers = kafka.get("spec", "zookeeper");
+    ResourceField annotations = kafka.get("metadata", "annotations");
+    ResourceField servers = kafka.get("spec", "zookeeper");
     boolean usesZooKeeper =
         servers.exists()
             && api == ApiVersion.V1BETA2
             && !annotations.get("strimzi.io/kraft").consume("enabled");
     boolean usesPools =
         !usesZooKeeper || annotations.get("strimzi.io/node-pools").consume("enabled");
-    List<Field> ofBrokers = usesPools ? pools(NodeRole.BROKER) : List.of(kafka);
-    List<Field> ofControllers = usesZooKeeper ? List.of() : pools(NodeRole.CONTROLLER);
+    List<ResourceField> ofBrokers = usesPools ? pools(NodeRole.BROKER) : List.of(kafka);
+    List<ResourceField> ofControllers = usesZooKeeper ? List.of() : pools(NodeRole.CONTROLLER);
     boolean isCombined = !usesZooKeeper && ofControllers.equals(ofBrokers);
     int count = usesPools ? count(ofBrokers) : replicas(brokers, KafkaSpec.MOST_BROKERS);
     int first = usesPools ? firstId(ofBrokers).orElse(0) : 0;
@@ -239,7 +239,7 @@ public final class ResourceReader {
       if (ofControllers.stream().noneMatch(ofBrokers::contains)) {
         omitAntiAffinity(ofBrokers.get(0), ofControllers);
       }
-      for (Field pool : ofControllers) {
+      for (ResourceField pool : ofControllers) {
         if (ofBrokers.contains(pool)) {
           pool.get("spec", "roles")
               .omit("these nodes count both as brokers and as dedicated controllers");
@@ -249,12 +249,12 @@ public final class ResourceReader {
     return IntStream.range(first, first + count).boxed().toList();
   }
 
-  private static List<Field> specs(List<Field> pools) {
+  private static List<ResourceField> specs(List<ResourceField> pools) {
     return pools.stream().map(pool -> pool.get("spec")).toList();
   }
 
   /** Lists the fields of the {@code Kafka} resource that have no effect beside pools. */
-  private void noteReplacedByPools(List<Field> ofBrokers, List<Field> ofControllers) {
+  private void noteReplacedByPools(List<ResourceField> ofBrokers, List<ResourceField> ofControllers) {
     for (String key : List.of("replicas", "storage")) {
       if (Stream.concat(ofBrokers.stream(), ofControllers.stream())
           .allMatch(pool -> pool.get("spec", key).exists())) {
@@ -264,8 +264,8 @@ public final class ResourceReader {
   }
 
   /** Lists the rules that keep brokers away from controllers. */
-  private void omitAntiAffinity(Field ofBrokers, List<Field> ofControllers) {
-    Field pod = ofBrokers.get("spec", "template", "pod").or(brokers.get("template", "pod"));
+  private void omitAntiAffinity(ResourceField ofBrokers, List<ResourceField> ofControllers) {
+    ResourceField pod = ofBrokers.get("spec", "template", "pod").or(brokers.get("template", "pod"));
     new PodTemplateReader(pod.get("metadata"), pod, labels(ofControllers))
         .requiredAntiAffinity()
         .forEach(rule ->
@@ -274,7 +274,7 @@ public final class ResourceReader {
   }
 
   /** Returns the labels of the pods of the first pool. */
-  private Map<String, String> labels(List<Field> pools) {
+  private Map<String, String> labels(List<ResourceField> pools) {
     Map<String, String> labels = names.labelsOfPods(false);
     if (!pools.isEmpty()) {
       labels.put("strimzi.io/pool-name", ResourceSelection.name(pools.get(0)));
@@ -282,10 +282,10 @@ public final class ResourceReader {
     return labels;
   }
 
-  private List<Field> pools(NodeRole role) {
-    List<Field> pools = new ArrayList<>();
-    for (Field pool : resources.all(Kind.POOL)) {
-      List<String> roles = pool.get("spec", "roles").items().stream().map(Field::required).toList();
+  private List<ResourceField> pools(NodeRole role) {
+    List<ResourceField> pools = new ArrayList<>();
+    for (ResourceField pool : resources.all(Kind.POOL)) {
+      List<String> roles = pool.get("spec", "roles").items().stream().map(ResourceField::required).toList();
       if (roles.contains(role.word()) && !pool.get("spec", "replicas").consume("0")) {
         pools.add(pool);
       }
@@ -306,13 +306,13 @@ public final class ResourceReader {
     return pools;
   }
 
-  private static int count(List<Field> pools) {
+  private static int count(List<ResourceField> pools) {
     return pools.stream()
         .mapToInt(pool -> replicas(pool.get("spec"), KafkaSpec.MOST_BROKERS))
         .sum();
   }
 
-  private static int replicas(Field nodes, int maxReplicas) {
+  private static int replicas(ResourceField nodes, int maxReplicas) {
     return nodes
         .get("replicas")
         .number(1)
@@ -324,14 +324,14 @@ public final class ResourceReader {
    * Returns the smallest id that the operator has assigned, or else the one that it is told to
    * begin with.
    */
-  private static OptionalInt firstId(List<Field> pools) {
+  private static OptionalInt firstId(List<ResourceField> pools) {
     List<Integer> assigned =
         pools.stream()
             .flatMap(pool -> pool.get("status", "nodeIds").items().stream())
             .flatMap(id -> id.number(0).stream())
             .sorted()
             .toList();
-    Field next = pools.get(0).get("metadata", "annotations", ResourceRenderer.NEXT_IDS);
+    ResourceField next = pools.get(0).get("metadata", "annotations", ResourceRenderer.NEXT_IDS);
     Matcher id = FIRST_ID.matcher(asRange(next.peek().orElse("")));
     if (id.matches()) {
       next.skip();
@@ -364,13 +364,13 @@ public final class ResourceReader {
   }
 
   private void readSecurity(ListenerReader listeners) {
-    List<Field> users = resources.all(Kind.USER);
+    List<ResourceField> users = resources.all(Kind.USER);
     boolean hasUsers = listeners.authenticates() || brokers.get("authorization").exists();
     if (!hasUsers) {
       users.forEach(user -> user.note("no listener authenticates users"));
     }
     if (hasUsers || listeners.encrypts()) {
-      List<Field> read = hasUsers ? users : List.of();
+      List<ResourceField> read = hasUsers ? users : List.of();
       UserReader reader = new UserReader(names, brokers.get("authorization"));
       boolean isOpen = !listeners.authenticates() && reader.isOpen(read);
       List<ListenerSecuritySpec> options = listeners.security(isOpen);
@@ -382,11 +382,11 @@ public final class ResourceReader {
   }
 
   private void readMonitoring() {
-    Field exporter = kafka.get("spec", "kafkaExporter");
+    ResourceField exporter = kafka.get("spec", "kafkaExporter");
     boolean hasMetrics = brokers.get("metricsConfig").exists();
     MonitoringSpec.Builder monitoring = MonitoringSpec.builder().nodes(hasMetrics);
-    Field ofKafka = brokers.get("metricsConfig");
-    Field rules = ofKafka.get("valueFrom", "configMapKeyRef");
+    ResourceField ofKafka = brokers.get("metricsConfig");
+    ResourceField rules = ofKafka.get("valueFrom", "configMapKeyRef");
     if (hasOwnRules(ofKafka)) {
       ofKafka.skip();
       kafka
@@ -408,7 +408,7 @@ public final class ResourceReader {
     } else {
       ofKafka.omit("the nodes export the metrics of Slipway's rules");
     }
-    Field ofServers = kafka.get("spec", "zookeeper", "metricsConfig");
+    ResourceField ofServers = kafka.get("spec", "zookeeper", "metricsConfig");
     if (hasOwnRules(ofServers)) {
       ofServers.skip();
     } else {
@@ -427,20 +427,20 @@ public final class ResourceReader {
   }
 
   /** Checks whether nodes have the rules that Slipway renders. */
-  private boolean hasOwnRules(Field metrics) {
-    Field rules = metrics.get("valueFrom", "configMapKeyRef");
+  private boolean hasOwnRules(ResourceField metrics) {
+    ResourceField rules = metrics.get("valueFrom", "configMapKeyRef");
     return rules.get("name").is(names.metricsRules())
         && metrics.get("type").is("jmxPrometheusExporter")
         && rules.get("key").peek().orElse("").matches("(kafka|zookeeper)\\.yml");
   }
 
-  private static Optional<String> regex(Field field) {
+  private static Optional<String> regex(ResourceField field) {
     return field.text().filter(text -> !text.equals(".*")).map(text -> text.replace("$$", "$"));
   }
 
   /** Counts as read what Slipway renders by itself. */
   private void skipOwnFields() {
-    Field operators = kafka.get("spec", "entityOperator");
+    ResourceField operators = kafka.get("spec", "entityOperator");
 
     String failures = Integer.toString(ResourceRenderer.LIVENESS_FAILURES);
     brokers.get("livenessProbe", "failureThreshold").consume(failures);
@@ -458,8 +458,8 @@ public final class ResourceReader {
       if (operators.get(operator).entries().isEmpty()) {
         operators.get(operator).skip();
       }
-      for (Field variable : operators.get("template", operator + "Container", "env").items()) {
-        Field value = variable.get("value");
+      for (ResourceField variable : operators.get("template", operator + "Container", "env").items()) {
+        ResourceField value = variable.get("value");
         if (variables.contains(variable.get("name").peek().orElse(""))
             && (value.is(ResourceRenderer.QUEUE_SIZE) || value.is("false"))) {
           variable.skip();

@@ -6,7 +6,7 @@ import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param parts its pools, topics and users
  * @param listed all resources whose omissions concern the cluster
  */
-record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
+record ResourceSelection(ResourceField kafka, List<ResourceField> parts, List<ResourceField> listed) {
 
   private static final int MAX_NAMES = 10;
   private static final int ASSUMED_BROKERS = 3;
@@ -37,14 +37,14 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
    * @param source the files, or the empty text
    * @throws IllegalArgumentException with the place, if the resources describe no single cluster
    */
-  static ResourceSelection of(List<Field> resources, Optional<String> name, String source) {
-    List<Field> all =
+  static ResourceSelection of(List<ResourceField> resources, Optional<String> name, String source) {
+    List<ResourceField> all =
         resources.stream()
             .filter(
                 resource -> resource.get("apiVersion").peek().orElse("").contains("strimzi.io/"))
             .toList();
-    List<Field> clusters = all.stream().filter(resource -> is(resource, Kind.KAFKA)).toList();
-    List<Field> found =
+    List<ResourceField> clusters = all.stream().filter(resource -> is(resource, Kind.KAFKA)).toList();
+    List<ResourceField> found =
         withoutCopies(
             clusters.stream()
                 .filter(kafka -> name.stream().allMatch(name(kafka)::equals))
@@ -61,13 +61,13 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
                       + " by "
                       + Operation.CHOOSE_CLUSTER
                   : "one Kafka resource of this name, but they are in "
-                      + ShortList.of(found.stream().map(Field::line).toList(), MAX_NAMES)
+                      + ShortList.of(found.stream().map(ResourceField::line).toList(), MAX_NAMES)
                       + "; pass a list with one of these files, and the paths of its topics and users");
     }
     if (found.size() == 1) {
       return select(found.get(0), all, false);
     }
-    List<Field> parts =
+    List<ResourceField> parts =
         all.stream()
             .filter(ResourceSelection::isPart)
             .filter(part -> name.stream().allMatch(label(part)::is))
@@ -90,21 +90,21 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
                   .map(file -> "\n  - " + file.omissions().get(0))
                   .collect(Collectors.joining()));
     }
-    List<Field> withAssumed = new ArrayList<>(assumed(parts));
+    List<ResourceField> withAssumed = new ArrayList<>(assumed(parts));
     withAssumed.addAll(all);
     return select(
         withAssumed.get(0), withAssumed, parts.stream().noneMatch(part -> label(part).exists()));
   }
 
-  private static ResourceSelection select(Field kafka, List<Field> all, boolean lacksAllLabels) {
-    List<Field> parts = new ArrayList<>();
-    List<Field> listed = new ArrayList<>();
+  private static ResourceSelection select(ResourceField kafka, List<ResourceField> all, boolean lacksAllLabels) {
+    List<ResourceField> parts = new ArrayList<>();
+    List<ResourceField> listed = new ArrayList<>();
     Set<String> clusters =
         all.stream()
             .filter(resource -> is(resource, Kind.KAFKA))
             .flatMap(resource -> resource.get("metadata", "name").peek().stream())
             .collect(Collectors.toSet());
-    for (Field resource : all) {
+    for (ResourceField resource : all) {
       if (is(resource, Kind.KAFKA)
           ? !resource.equals(kafka)
           : isPart(resource)
@@ -131,7 +131,7 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
       }
     }
     for (Kind kind : List.of(Kind.TOPIC, Kind.USER)) {
-      Field watched = watchedNamespace(kafka, kind);
+      ResourceField watched = watchedNamespace(kafka, kind);
       if (!watched.hasContentOf(kafka.get("metadata", "namespace"))
           && parts.stream().noneMatch(part -> is(part, kind))) {
         watched.omit("no " + kind.word() + " of this namespace was read");
@@ -142,10 +142,10 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
     for (Kind kind : List.of(Kind.POOL, Kind.TOPIC, Kind.USER)) {
       requireOneNamespace(parts.stream().filter(part -> is(part, kind)).toList());
     }
-    List<Field> distinct = withoutCopies(parts);
-    Map<List<String>, Field> byName = new HashMap<>();
-    for (Field part : distinct) {
-      Field first = byName.putIfAbsent(List.of(part.get("kind").required(), name(part)), part);
+    List<ResourceField> distinct = withoutCopies(parts);
+    Map<List<String>, ResourceField> byName = new HashMap<>();
+    for (ResourceField part : distinct) {
+      ResourceField first = byName.putIfAbsent(List.of(part.get("kind").required(), name(part)), part);
       if (first != null) {
         throw part.get("metadata", "name")
             .invalid(
@@ -158,7 +158,7 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
   }
 
   /** Refuses resources of several environments, since an operator watches one namespace. */
-  private static void requireOneNamespace(List<Field> ofOneKind) {
+  private static void requireOneNamespace(List<ResourceField> ofOneKind) {
     List<String> namespaces = namespaces(ofOneKind);
     if (namespaces.size() > 1) {
       throw ofOneKind.stream()
@@ -174,7 +174,7 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
   }
 
   /** Returns the namespaces that resources name, without variables. */
-  private static List<String> namespaces(List<Field> resources) {
+  private static List<String> namespaces(List<ResourceField> resources) {
     return resources.stream()
         .map(resource -> resource.get("metadata", "namespace"))
         .filter(namespace -> !namespace.hasPlaceholder())
@@ -184,12 +184,12 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
   }
 
   /** Returns the reason if the operator doesn't watch the namespace of a resource. */
-  private static Optional<String> wrongNamespace(Field part, Field kafka) {
-    Field namespace = part.get("metadata", "namespace");
+  private static Optional<String> wrongNamespace(ResourceField part, ResourceField kafka) {
+    ResourceField namespace = part.get("metadata", "namespace");
     if (!namespace.exists()) {
       return Optional.empty();
     }
-    Field watched = watchedNamespace(kafka, is(part, Kind.TOPIC) ? Kind.TOPIC : Kind.USER);
+    ResourceField watched = watchedNamespace(kafka, is(part, Kind.TOPIC) ? Kind.TOPIC : Kind.USER);
     if (!is(part, Kind.POOL) && !watched.peek().orElse("").isEmpty()) {
       if (watched.consume(namespace.required())) {
         return Optional.empty();
@@ -207,7 +207,7 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
         .map(own -> "it is in another namespace than its cluster");
   }
 
-  private static Field watchedNamespace(Field kafka, Kind kind) {
+  private static ResourceField watchedNamespace(ResourceField kafka, Kind kind) {
     return kafka.get(
         "spec",
         "entityOperator",
@@ -218,11 +218,11 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
   /**
    * Removes resources that repeat the name and the content of an earlier one, as in a build folder.
    */
-  private static List<Field> withoutCopies(List<Field> resources) {
-    Map<List<String>, Field> first = new HashMap<>();
-    List<Field> distinct = new ArrayList<>();
-    for (Field resource : resources) {
-      Field earlier =
+  private static List<ResourceField> withoutCopies(List<ResourceField> resources) {
+    Map<List<String>, ResourceField> first = new HashMap<>();
+    List<ResourceField> distinct = new ArrayList<>();
+    for (ResourceField resource : resources) {
+      ResourceField earlier =
           first.putIfAbsent(List.of(resource.get("kind").required(), name(resource)), resource);
       if (earlier != null
           && earlier.get("spec").hasContentOf(resource.get("spec"))
@@ -236,10 +236,10 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
   }
 
   /** Returns a Kafka resource, and its pool if there is none, for topics and users without one. */
-  private static List<Field> assumed(List<Field> parts) {
-    List<Field> labels =
-        parts.stream().map(ResourceSelection::label).filter(Field::exists).toList();
-    List<String> names = labels.stream().map(Field::required).distinct().toList();
+  private static List<ResourceField> assumed(List<ResourceField> parts) {
+    List<ResourceField> labels =
+        parts.stream().map(ResourceSelection::label).filter(ResourceField::exists).toList();
+    List<String> names = labels.stream().map(ResourceField::required).distinct().toList();
     if (names.size() > 1) {
       throw labels.stream()
           .filter(label -> label.is(names.get(1)))
@@ -253,7 +253,7 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
     }
     labels.stream().limit(1).forEach(ResourceSelection::requireText);
     String name = names.isEmpty() ? ClusterSpec.DEFAULT_NAME : names.get(0);
-    List<Field> users = parts.stream().filter(part -> is(part, Kind.USER)).toList();
+    List<ResourceField> users = parts.stream().filter(part -> is(part, Kind.USER)).toList();
     boolean hasPasswords =
         users.stream()
             .anyMatch(user -> user.get("spec", "authentication", "type").is("scram-sha-512"));
@@ -273,7 +273,7 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
         users.stream().anyMatch(user -> user.get("spec", "authorization").exists());
     Json spec =
         object("listeners", listeners).putIf(authorizes, "authorization", object("type", "simple"));
-    Field kafka = resource(Kind.KAFKA, object("name", name), object("kafka", spec), parts.get(0));
+    ResourceField kafka = resource(Kind.KAFKA, object("name", name), object("kafka", spec), parts.get(0));
     kafka
         .get("kind")
         .omit("there is no such resource, so a cluster with Kafka's default settings is assumed");
@@ -294,41 +294,41 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
   }
 
   /** Returns a resource with the API version and the line of another one. */
-  private static Field resource(Kind kind, Json metadata, Json spec, Field other) {
+  private static ResourceField resource(Kind kind, Json metadata, Json spec, ResourceField other) {
     boolean isV1 = other.get("apiVersion").is(kind.apiVersion(ApiVersion.V1));
     Json resource =
         object("apiVersion", kind.apiVersion(isV1 ? ApiVersion.V1 : ApiVersion.V1BETA2))
             .put("kind", kind.word())
             .put("metadata", metadata)
             .put("spec", spec);
-    return Field.root(resource.node(), node -> other.line());
+    return ResourceField.root(resource.node(), node -> other.line());
   }
 
-  static boolean is(Field resource, Kind kind) {
+  static boolean is(ResourceField resource, Kind kind) {
     return resource.get("kind").is(kind.word());
   }
 
-  private static boolean isPart(Field resource) {
+  private static boolean isPart(ResourceField resource) {
     return Stream.of(Kind.POOL, Kind.TOPIC, Kind.USER).anyMatch(kind -> is(resource, kind));
   }
 
-  static String name(Field resource) {
+  static String name(ResourceField resource) {
     return requireText(resource.get("metadata", "name"));
   }
 
   /** Returns a value, and refuses a variable in its place. */
-  static String requireText(Field field) {
+  static String requireText(ResourceField field) {
     if (field.hasPlaceholder()) {
       throw field.invalid("a name");
     }
     return field.required();
   }
 
-  private static Field label(Field resource) {
+  private static ResourceField label(ResourceField resource) {
     return resource.get("metadata", "labels", Resource.CLUSTER);
   }
 
-  List<Field> all(Kind kind) {
+  List<ResourceField> all(Kind kind) {
     return parts.stream().filter(part -> is(part, kind)).toList();
   }
 }

@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.TopicSpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.IgnoredSettings;
 import dev.slipway.verify.internal.existing.SettingCorrections;
@@ -31,7 +31,7 @@ final class SettingsReader {
   private final List<Corrected> corrected = new ArrayList<>();
 
   /** A field whose value the specification lacks. */
-  record Corrected(Field field, Correction correction) {}
+  record Corrected(ResourceField field, Correction correction) {}
 
   SettingsReader(SettingCorrections corrections) {
     this.corrections = corrections;
@@ -47,7 +47,7 @@ final class SettingsReader {
     corrected.clear();
   }
 
-  Map<String, String> ofBrokers(Field config, ApiVersion api) {
+  Map<String, String> ofBrokers(ResourceField config, ApiVersion api) {
     Map<String, String> settings = new TreeMap<>(KAFKA_DEFAULTS);
     settings.putAll(read(config, key -> IgnoredSettings.isOfBrokers(key, api)));
     // These values are valid for the operator, so a deployment through it needs them.
@@ -58,18 +58,18 @@ final class SettingsReader {
     return provided;
   }
 
-  Map<String, String> ofZooKeeper(Field config) {
+  Map<String, String> ofZooKeeper(ResourceField config) {
     return corrections.settings(
         "zookeeper", read(config, IgnoredSettings::isOfZooKeeper), at(config::get));
   }
 
   /** Returns the heap of the nodes at a place of the specification; empty if it doesn't fit. */
-  Optional<DataSize> heap(String nodes, Field option, DataSize heap) {
+  Optional<DataSize> heap(String nodes, ResourceField option, DataSize heap) {
     return corrections.option(nodes + ".resources.heap", "-Xmx", heap, at(key -> option));
   }
 
-  TopicSpec topic(String name, Field resource, Map<String, String> ofBrokers) {
-    Field spec = resource.get("spec");
+  TopicSpec topic(String name, ResourceField resource, Map<String, String> ofBrokers) {
+    ResourceField spec = resource.get("spec");
     TopicSpec.Builder topic =
         TopicSpec.builder()
             .name(name)
@@ -81,7 +81,7 @@ final class SettingsReader {
         topic.build(), at(key -> spec.get("config", key).or(spec.get("replicas"))));
   }
 
-  private static int partitions(Field topic, Map<String, String> ofBrokers) {
+  private static int partitions(ResourceField topic, Map<String, String> ofBrokers) {
     String byDefault = ofBrokers.getOrDefault("num.partitions", "1").strip();
     if (byDefault.matches("0*[1-9]\\d{0,8}")) {
       return Integer.parseInt(byDefault);
@@ -92,11 +92,11 @@ final class SettingsReader {
     return 1;
   }
 
-  private Consumer<Correction> at(Function<String, Field> fields) {
+  private Consumer<Correction> at(Function<String, ResourceField> fields) {
     return correction -> corrected.add(new Corrected(fields.apply(correction.key()), correction));
   }
 
-  private static Map<String, String> read(Field config, Predicate<String> isIgnored) {
+  private static Map<String, String> read(ResourceField config, Predicate<String> isIgnored) {
     Map<String, String> settings = new TreeMap<>();
     config
         .entries()
@@ -106,7 +106,7 @@ final class SettingsReader {
           } else if (value.isList()) {
             value.skip();
             settings.put(
-                key, value.items().stream().map(Field::required).collect(Collectors.joining(",")));
+                key, value.items().stream().map(ResourceField::required).collect(Collectors.joining(",")));
           } else {
             settings.put(key, value.required());
           }

@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.StorageSpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ final class StorageReader {
 
   private StorageReader() {}
 
-  private record Volume(Field field, StorageSpec storage) {
+  private record Volume(ResourceField field, StorageSpec storage) {
     long bytes() {
       return storage instanceof StorageSpec.Persistent claim ? claim.size().bytes() : 0;
     }
@@ -26,9 +26,9 @@ final class StorageReader {
    *
    * @param ofPools the field {@code storage} of each pool
    */
-  static Optional<StorageSpec> read(List<Field> ofPools) {
+  static Optional<StorageSpec> read(List<ResourceField> ofPools) {
     List<List<Volume>> pools =
-        ofPools.stream().filter(Field::exists).map(StorageReader::volumes).toList();
+        ofPools.stream().filter(ResourceField::exists).map(StorageReader::volumes).toList();
     if (pools.isEmpty()) {
       return Optional.empty();
     }
@@ -52,18 +52,18 @@ final class StorageReader {
     return volumes.max(Comparator.comparingLong(Volume::bytes)).orElseThrow();
   }
 
-  private static List<Volume> volumes(Field storage) {
+  private static List<Volume> volumes(ResourceField storage) {
     if (!storage.get("type").consume("jbod")) {
       return List.of(new Volume(storage, volume(storage)));
     }
-    List<Field> volumes = storage.get("volumes").items();
+    List<ResourceField> volumes = storage.get("volumes").items();
     if (volumes.isEmpty()) {
       throw storage.get("volumes").invalid("at least one volume");
     }
     return volumes.stream().map(volume -> new Volume(volume, volume(volume))).toList();
   }
 
-  private static StorageSpec volume(Field volume) {
+  private static StorageSpec volume(ResourceField volume) {
     volume.get("id").skip();
     volume.get("kraftMetadata").skip();
     if (volume.get("type").consume("ephemeral")) {
@@ -73,7 +73,7 @@ final class StorageReader {
       throw volume.get("type").invalid("ephemeral, persistent-claim or jbod");
     }
     volume.get("deleteClaim").consume("false");
-    Field size = volume.get("size");
+    ResourceField size = volume.get("size");
     if (!size.exists()) {
       throw size.invalid("a size, such as 100Gi");
     }

@@ -1,6 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.resource.Json;
 import java.nio.file.Path;
 
@@ -14,17 +14,17 @@ final class UnreadFile {
   private UnreadFile() {}
 
   /** Returns the resource. Its name has no folder, since the specification stores it. */
-  static Field of(Path file, String place, String reason) {
+  static ResourceField of(Path file, String place, String reason) {
     Json resource =
         Json.object("apiVersion", API_VERSION)
             .put("kind", "File")
             .put("metadata", Json.object("name", String.valueOf(file.getFileName())));
-    Field field = Field.root(resource.node(), node -> place);
+    ResourceField field = ResourceField.root(resource.node(), node -> place);
     field.omit(reason);
     return field;
   }
 
-  static boolean is(Field resource) {
+  static boolean is(ResourceField resource) {
     return resource.get("apiVersion").is(API_VERSION);
   }
 }

@@ -8,7 +8,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.rendering.UserRenderer;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.verify.internal.existing.AclFormats;
@@ -38,9 +38,9 @@ final class UserReader {
 
   private final Names names;
   private final boolean authorizes;
-  private final Map<String, Field> superUsers = new TreeMap<>();
+  private final Map<String, ResourceField> superUsers = new TreeMap<>();
 
-  UserReader(Names names, Field authorization) {
+  UserReader(Names names, ResourceField authorization) {
     this.names = names;
     this.authorizes = authorization.exists();
     if (!authorization.get("type").consume("simple")) {
@@ -51,14 +51,14 @@ final class UserReader {
     authorization.get("superUsers").items().forEach(user -> superUsers.put(user.required(), user));
   }
 
-  static Optional<Authentication> authentication(Field type) {
+  static Optional<Authentication> authentication(ResourceField type) {
     return Stream.of(Authentication.MUTUAL_TLS, Authentication.SCRAM_SHA_512)
         .filter(way -> type.consume(UserRenderer.type(way)))
         .findAny();
   }
 
   /** Checks whether anonymous clients may do everything, and only Slipway has a user. */
-  boolean isOpen(List<Field> users) {
+  boolean isOpen(List<ResourceField> users) {
     return (!authorizes || superUsers.containsKey(UserPlan.ANONYMOUS))
         && users.stream()
             .map(ResourceSelection::name)
@@ -71,7 +71,7 @@ final class UserReader {
    * @param isOpen whether the specification has {@code allowAnonymous}
    */
   void read(
-      List<Field> users,
+      List<ResourceField> users,
       List<ListenerSecuritySpec> listeners,
       boolean admitsAnonymous,
       boolean isOpen,
@@ -83,10 +83,10 @@ final class UserReader {
                 listener.authentication().equals(Optional.of(Authentication.MUTUAL_TLS)));
     boolean hasProvider = listeners.stream().anyMatch(listener -> listener.oauth().isPresent());
     Set<String> known = new HashSet<>();
-    for (Field user : users) {
+    for (ResourceField user : users) {
       String name = ResourceSelection.name(user);
       known.add(name);
-      Field type = user.get("spec", "authentication", "type");
+      ResourceField type = user.get("spec", "authentication", "type");
       Optional<Authentication> authentication =
           type.is("tls-external") ? Optional.of(Authentication.MUTUAL_TLS) : authentication(type);
       boolean hasCertificate = authentication.equals(Optional.of(Authentication.MUTUAL_TLS));
@@ -143,8 +143,8 @@ final class UserReader {
     return (isSubject ? user : user.authentication(Authentication.OAUTH)).build();
   }
 
-  private UserSpec user(Field spec, UserSpec.Builder user, boolean isSuperUser) {
-    Field password = spec.get("authentication", "password", "valueFrom", "secretKeyRef");
+  private UserSpec user(ResourceField spec, UserSpec.Builder user, boolean isSuperUser) {
+    ResourceField password = spec.get("authentication", "password", "valueFrom", "secretKeyRef");
     password.get("name").text().ifPresent(user::passwordSecret);
     password.get("key").text().ifPresent(user::passwordKey);
     spec.get("quotas", "producerByteRate")
@@ -173,8 +173,8 @@ final class UserReader {
   }
 
   /** Returns the ACL of a rule; empty if a specification can't have it. */
-  private static Optional<AclSpec> acl(Field rule) {
-    Field type = rule.get("resource", "type");
+  private static Optional<AclSpec> acl(ResourceField rule) {
+    ResourceField type = rule.get("resource", "type");
     AclSpec.Resource resource =
         Optional.ofNullable(RESOURCES.get(type.required()))
             .orElseThrow(() -> type.invalid("one of " + new TreeSet<>(RESOURCES.keySet())));
@@ -191,7 +191,7 @@ final class UserReader {
     String host = rule.get("host").text().orElse("*");
     List<AclSpec.Operation> operations =
         Stream.concat(
-                Stream.of(rule.get("operation")).filter(Field::exists),
+                Stream.of(rule.get("operation")).filter(ResourceField::exists),
                 rule.get("operations").items().stream())
             .map(UserReader::operation)
             .toList();
@@ -211,14 +211,14 @@ final class UserReader {
   }
 
   /** Checks which of two values a field has. The first is its default. */
-  private static boolean isSecond(Field field, String first, String second) {
+  private static boolean isSecond(ResourceField field, String first, String second) {
     if (field.exists() && !field.consume(first) && !field.consume(second)) {
       throw field.invalid(first + " or " + second);
     }
     return field.consume(second);
   }
 
-  private static AclSpec.Operation operation(Field field) {
+  private static AclSpec.Operation operation(ResourceField field) {
     return Stream.of(AclSpec.Operation.values())
         .filter(operation -> field.consume(UserRenderer.operation(operation.name())))
         .findAny()

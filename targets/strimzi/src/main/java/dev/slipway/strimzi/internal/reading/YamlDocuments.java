@@ -8,7 +8,7 @@ import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.internal.yaml.YamlEvents;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.reading.YamlNodes.Size;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ public final class YamlDocuments {
    *
    * @throws IllegalArgumentException with the line, if the text isn't YAML
    */
-  public static List<Field> parse(String yaml) {
+  public static List<ResourceField> parse(String yaml) {
     if (yaml.length() > UserText.MAX_BYTES) {
       throw new IllegalArgumentException(
           "YAML: " + yaml.length() + " characters (expected: at most " + UserText.MAX_BYTES + ")");
@@ -96,7 +96,7 @@ public final class YamlDocuments {
    *
    * @param namespace the namespace that replaces those of the resources
    */
-  static List<Field> parse(
+  static List<ResourceField> parse(
       String file, CharSequence yaml, Optional<String> namespace, YamlNodes nodes) {
     YamlDocuments documents = new YamlDocuments(file, yaml, nodes);
     return documents.read(() -> documents.resources(namespace));
@@ -131,8 +131,8 @@ public final class YamlDocuments {
     }
   }
 
-  private List<Field> resources(Optional<String> namespace) {
-    List<Field> resources = new ArrayList<>();
+  private List<ResourceField> resources(Optional<String> namespace) {
+    List<ResourceField> resources = new ArrayList<>();
     while (events.hasNext()) {
       if (events.next() instanceof NodeEvent first) {
         repeatedKey = null;
@@ -147,7 +147,7 @@ public final class YamlDocuments {
     return resources;
   }
 
-  private void add(JsonNode document, Optional<String> namespace, List<Field> resources) {
+  private void add(JsonNode document, Optional<String> namespace, List<ResourceField> resources) {
     int line = YamlNodes.line(document);
     if (ResourceContent.isList(document)) {
       document.path("items").forEach(item -> add(item, namespace, resources));
@@ -163,7 +163,7 @@ public final class YamlDocuments {
       }
       // The function must not refer to this parser, which has the whole text.
       String file = source;
-      resources.add(Field.root(document, node -> place(file, YamlNodes.line(node))));
+      resources.add(ResourceField.root(document, node -> place(file, YamlNodes.line(node))));
     } else if (!hasUnreadEntities && ResourceContent.hasEntities(document)) {
       hasUnreadEntities = true;
       resources.add(UnreadFile.of(Path.of(source), place(source, line), UnreadFile.NOT_PLAIN));

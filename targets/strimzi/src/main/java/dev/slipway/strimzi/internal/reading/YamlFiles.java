@@ -2,7 +2,7 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.UserText;
-import dev.slipway.kubernetes.internal.render.template.Field;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,12 +41,12 @@ public final class YamlFiles {
 
   // These have the identities of files and folders as keys.
   private final Map<Path, Path> plainFiles = new TreeMap<>();
-  private final Map<Path, Field> unread = new TreeMap<>();
+  private final Map<Path, ResourceField> unread = new TreeMap<>();
   private final Set<Path> unreadFolders = new HashSet<>();
 
   private YamlFiles() {}
 
-  public static List<Field> read(List<Path> paths) {
+  public static List<ResourceField> read(List<Path> paths) {
     YamlFiles found = new YamlFiles();
     try {
       for (Path path : paths) {
@@ -66,7 +66,7 @@ public final class YamlFiles {
     }
   }
 
-  private List<Field> resources() throws IOException {
+  private List<ResourceField> resources() throws IOException {
     List<Kustomization> roots =
         kustomizations.values().stream()
             .filter(one -> !reader.isIncluded(one) && (!one.isComponent() || isNamed(one)))
@@ -96,7 +96,7 @@ public final class YamlFiles {
       }
     }
 
-    List<Field> resources = new ArrayList<>();
+    List<ResourceField> resources = new ArrayList<>();
     YamlNodes nodes = new YamlNodes();
     for (SourceFile file :
         files.values().stream().sorted(Comparator.comparing(SourceFile::path)).toList()) {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.plan.AclPlan;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -390,7 +390,7 @@ class ProtectionApiServerTest {
 
   private TargetContext context(ClusterSpec spec) {
     return TargetContext.of(
-        TargetOptions.of(SERVER.client(), Timeout.exact(Duration.ofMinutes(3))),
+        TargetOptions.of(SERVER.client(), WaitLimit.exact(Duration.ofMinutes(3))),
         ClusterRef.of(spec));
   }
 

@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.internal.change.detail.Cause;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.change.detail.Statement;
-import dev.slipway.kubernetes.internal.change.detail.Value;
+import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -84,7 +84,7 @@ public final class ChangeDigest {
     }
   }
 
-  private void addValue(Optional<Value> value) {
+  private void addValue(Optional<ChangeValue> value) {
     add(value.isPresent());
     value.ifPresent(present -> add(present.type(), present.text()));
   }

@@ -11,7 +11,7 @@ import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.change.detail.DetailedList;
 import dev.slipway.kubernetes.internal.change.detail.OptionChange;
 import dev.slipway.kubernetes.internal.change.detail.ResourceRef;
-import dev.slipway.kubernetes.internal.change.detail.Value;
+import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.state.StoredApproval;
@@ -204,16 +204,16 @@ public record ChangeSet(
             ? "Topic " + subject.name()
             : subject instanceof Subject.Settings ? "settings" : subject.name(),
         delta.path(),
-        masked.before().map(Value::text),
-        masked.after().map(Value::text));
+        masked.before().map(ChangeValue::text),
+        masked.after().map(ChangeValue::text));
   }
 
   private static ChangedValue value(String object, ValueChange change) {
     return new ChangedValue(
         object,
         change.path().size() == 1 ? change.path().name(0) : change.path().toString(),
-        change.before().map(Value::text),
-        change.after().map(Value::text));
+        change.before().map(ChangeValue::text),
+        change.after().map(ChangeValue::text));
   }
 
   /** Returns the text of the public record, which has no secrets. */

@@ -10,7 +10,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.change.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.render.library.JsonTrees;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -60,9 +60,9 @@ record CertificateObject(
               + ", so cert-manager is not installed; nothing was changed"
               + "\n  fix: install cert-manager, or remove the issuer from the listener");
     }
-    List<Permission> missing =
+    List<RbacPermission> missing =
         Stream.of("get", "create", "patch")
-            .map(verb -> new Permission(verb, GROUP, "certificates", namespace))
+            .map(verb -> new RbacPermission(verb, GROUP, "certificates", namespace))
             .filter(permission -> !permission.isGrantedTo(writer.client()))
             .toList();
     if (!missing.isEmpty()) {

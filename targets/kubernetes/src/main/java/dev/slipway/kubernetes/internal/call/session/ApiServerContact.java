@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.call.session;
 
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * can restart. One that has never responded more likely has a wrong address.
  */
 public final class ApiServerContact {
-  private static final Timeout LIMIT = Timeout.adaptive(Duration.ofSeconds(7));
+  private static final WaitLimit LIMIT = WaitLimit.adaptive(Duration.ofSeconds(7));
 
   /** The statuses with which a proxy reports that it can't reach the server. */
   private static final Set<Integer> OF_PROXY = Set.of(502, 504);
@@ -59,7 +59,7 @@ public final class ApiServerContact {
   }
 
   /** Waits for a response, and repeats a failed request only within the limit of the operation. */
-  static FirstResponse require(KubernetesClient client, Timeout ofOperation) {
+  static FirstResponse require(KubernetesClient client, WaitLimit ofOperation) {
     Deadline deadline = LIMIT.start();
     boolean isShorter = ofOperation.duration().compareTo(LIMIT.duration()) < 0;
     return require(client, deadline, isShorter ? ofOperation.start() : deadline);

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.call.session;
 
 import dev.slipway.core.internal.log.Loggers;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.render.OwnerObject;
@@ -38,7 +38,7 @@ public record ChangeEvent(String action, String kind, String name) {
   private static final int MAX_LENGTH = 1_000;
 
   /** The time for which a call waits for its Event. */
-  private static final Timeout WAIT = Timeout.adaptive(Duration.ofSeconds(2));
+  private static final WaitLimit WAIT = WaitLimit.adaptive(Duration.ofSeconds(2));
 
   /** Returns the Event for the state ConfigMap of a cluster. */
   public static ChangeEvent of(String action, ClusterRef cluster) {

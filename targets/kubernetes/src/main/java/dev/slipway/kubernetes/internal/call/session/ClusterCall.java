@@ -4,7 +4,7 @@ import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Deployment;
@@ -37,7 +37,7 @@ public final class ClusterCall {
   private static final Duration RETENTION = Duration.ofMinutes(2);
 
   /** The time in which interrupted work is expected to release its Lease. */
-  private static final Timeout END = Timeout.adaptive(Duration.ofSeconds(5));
+  private static final WaitLimit END = WaitLimit.adaptive(Duration.ofSeconds(5));
 
   /** The changes whose calls have timed out. A repeated call may use another copy of the target. */
   private static final Map<Key, ClusterCall> CONTINUING = new ConcurrentHashMap<>();

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.call.session;
 
-import dev.slipway.core.internal.time.Clock;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.MachineClock;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.render.library.Fabric8Versions;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public record TargetOptions(
     KubernetesClient client,
-    Timeout limit,
+    WaitLimit limit,
     Patches patches,
     boolean force,
     Consumer<? super Progress> progress,
@@ -37,11 +37,11 @@ public record TargetOptions(
     RolloutOptions transition,
     Optional<Function<KafkaAdmission, NodeRequests>> nodes,
     Optional<Duration> timeout,
-    Clock clock,
+    MachineClock clock,
     TargetCache cache) {
   /** Creates options with default values for everything else. */
   public static TargetOptions of(
-      KubernetesClient client, Timeout limit, Consumer<? super Progress> progress) {
+      KubernetesClient client, WaitLimit limit, Consumer<? super Progress> progress) {
     Fabric8Versions.require();
     return new TargetOptions(
         client,
@@ -53,7 +53,7 @@ public record TargetOptions(
         RolloutOptions.PLAIN,
         Optional.empty(),
         Optional.empty(),
-        Clock.system(),
+        MachineClock.system(),
         new TargetCache());
   }
 
@@ -61,7 +61,7 @@ public record TargetOptions(
   public TargetOptions within(Duration other) {
     return new TargetOptions(
         client,
-        Timeout.exact(other),
+        WaitLimit.exact(other),
         patches,
         force,
         progress,
@@ -120,7 +120,7 @@ public record TargetOptions(
   }
 
   /** Returns a copy whose requests to nodes go to a model, and whose process can be paused. */
-  public TargetOptions simulating(Function<KafkaAdmission, NodeRequests> model, Clock simulated) {
+  public TargetOptions simulating(Function<KafkaAdmission, NodeRequests> model, MachineClock simulated) {
     return new TargetOptions(
         client,
         limit,
@@ -136,7 +136,7 @@ public record TargetOptions(
   }
 
   /** Returns the default options, without a listener for progress. */
-  public static TargetOptions of(KubernetesClient client, Timeout limit) {
+  public static TargetOptions of(KubernetesClient client, WaitLimit limit) {
     return of(client, limit, new NoProgress());
   }
 

@@ -4,7 +4,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.user.ScopedUsers;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
@@ -121,7 +121,7 @@ public final class WriteAdmission implements KafkaAdmission {
   }
 
   /** Returns such a client, which also waits for no response for longer than a limit. */
-  public ClusterAdmin admin(ClusterAdmin opened, Timeout limit) {
+  public ClusterAdmin admin(ClusterAdmin opened, WaitLimit limit) {
     return admin(opened.limitedTo(limit));
   }
 

@@ -39,7 +39,7 @@ public sealed interface OptionChange {
 
     @Override
     public String signed() {
-      List<Value> present = Stream.concat(value.before().stream(), value.after().stream()).toList();
+      List<ChangeValue> present = Stream.concat(value.before().stream(), value.after().stream()).toList();
       return sign()
           + value.path()
           + ": "
@@ -53,7 +53,7 @@ public sealed interface OptionChange {
     }
 
     /** Returns the values of a setting in milliseconds as durations, if all are large enough. */
-    private String durations(List<Value> present) {
+    private String durations(List<ChangeValue> present) {
       String name = value.path().name(-1);
       if (!value.path().name(-2).equals("settings") || !name.endsWith(".ms")) {
         return "";

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the present value; empty if there is none
  * @param after the planned value; empty if the present one is removed
  */
-public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Optional<Value> after)
+public record ValueChange(Kind kind, FieldPath path, Optional<ChangeValue> before, Optional<ChangeValue> after)
     implements Cause {
   private static final String ABSENT = "(none)";
 
@@ -51,8 +51,8 @@ public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Opt
     return new ValueChange(
         kind,
         path,
-        Optional.ofNullable(before).map(Value::of),
-        Optional.ofNullable(after).map(Value::of));
+        Optional.ofNullable(before).map(ChangeValue::of),
+        Optional.ofNullable(after).map(ChangeValue::of));
   }
 
   /** Creates the change of a setting, which is masked if its name is that of a secret. */
@@ -76,7 +76,7 @@ public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Opt
   public ValueChange maskedIf(boolean isSecret) {
     return isSecret
         ? new ValueChange(
-            kind, path, before.map(any -> Value.SECRET), after.map(any -> Value.SECRET))
+            kind, path, before.map(any -> ChangeValue.SECRET), after.map(any -> ChangeValue.SECRET))
         : this;
   }
 
@@ -110,15 +110,15 @@ public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Opt
     return text(before, isFull) + " → " + text(after, isFull);
   }
 
-  private static boolean isText(Optional<Value> value) {
+  private static boolean isText(Optional<ChangeValue> value) {
     return value
-        .filter(one -> one.type() == Value.Type.TEXT || one.type() == Value.Type.LIST)
+        .filter(one -> one.type() == ChangeValue.Type.TEXT || one.type() == ChangeValue.Type.LIST)
         .isPresent();
   }
 
-  private static Value from(int index, Optional<Value> value) {
-    Value whole = value.orElseThrow();
-    return new Value(whole.text().substring(index), whole.type());
+  private static ChangeValue from(int index, Optional<ChangeValue> value) {
+    ChangeValue whole = value.orElseThrow();
+    return new ChangeValue(whole.text().substring(index), whole.type());
   }
 
   /** Returns the only value of an option that is added or removed, or else both values. */
@@ -128,8 +128,8 @@ public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Opt
         : text(before.or(() -> after), Essentials.include(this));
   }
 
-  private static String text(Optional<Value> value, boolean isFull) {
-    return value.map(isFull ? Value::full : Value::toString).orElse(ABSENT);
+  private static String text(Optional<ChangeValue> value, boolean isFull) {
+    return value.map(isFull ? ChangeValue::full : ChangeValue::toString).orElse(ABSENT);
   }
 
   /** Leaves out long values, and the fields of an element that is added or has a secret. */
@@ -138,7 +138,7 @@ public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Opt
     if (kind != Kind.FIELD || Essentials.include(this)) {
       return toString();
     }
-    if (before.filter(value -> value.type() != Value.Type.SECRET).isEmpty()) {
+    if (before.filter(value -> value.type() != ChangeValue.Type.SECRET).isEmpty()) {
       for (int i = path.size() - 1; i > 0; i--) {
         if (path.isElement(i) && LISTS.contains(path.name(i - 1))) {
           return path.first(i + 1) + " changes";
@@ -147,7 +147,7 @@ public record ValueChange(Kind kind, FieldPath path, Optional<Value> before, Opt
     }
     boolean isLongWord =
         after
-            .map(Value::text)
+            .map(ChangeValue::text)
             .filter(value -> value.length() > MAX_BRIEF_WORD_LENGTH && !value.contains(" "))
             .isPresent();
     return isLongWord ? path + " changes" : toString();

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.change.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.kubernetes.internal.change.detail.FieldPath;
-import dev.slipway.kubernetes.internal.change.detail.Value;
+import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,13 +36,13 @@ public final class JsonLeaves {
   }
 
   /** Returns the same values as {@link #of}, by paths that keep their segments. */
-  public static Map<FieldPath, Value> byPath(JsonNode tree) {
-    Map<FieldPath, Value> leaves = new HashMap<>();
+  public static Map<FieldPath, ChangeValue> byPath(JsonNode tree) {
+    Map<FieldPath, ChangeValue> leaves = new HashMap<>();
     add(
         FieldPath.ROOT,
         tree,
         (path, leaf) ->
-            leaves.put(path, leaf.isArray() ? Value.of(texts(leaf)) : Value.of(leaf.asText())));
+            leaves.put(path, leaf.isArray() ? ChangeValue.of(texts(leaf)) : ChangeValue.of(leaf.asText())));
     return leaves;
   }
 
@@ -100,7 +100,7 @@ public final class JsonLeaves {
 
   /** Returns the values that differ between two documents, in the order of their paths. */
   public static List<ValueChange> changes(
-      Map<FieldPath, Value> before, Map<FieldPath, Value> after) {
+      Map<FieldPath, ChangeValue> before, Map<FieldPath, ChangeValue> after) {
     return Stream.concat(before.keySet().stream(), after.keySet().stream())
         .filter(path -> !Objects.equals(before.get(path), after.get(path)))
         .distinct()

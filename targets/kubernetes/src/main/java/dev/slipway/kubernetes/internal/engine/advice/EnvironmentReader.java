@@ -7,7 +7,7 @@ import dev.slipway.kubernetes.advice.WaysIn;
 import dev.slipway.kubernetes.internal.call.observe.FactsReader;
 import dev.slipway.kubernetes.internal.call.observe.NodeReader;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.manifest.ServerVersion;
@@ -102,7 +102,7 @@ public final class EnvironmentReader {
         podSecurity(namespace),
         balancer,
         installed(),
-        Permission.toForwardPorts(version, namespace).stream()
+        RbacPermission.toForwardPorts(version, namespace).stream()
             .allMatch(permission -> permission.isGrantedTo(client)));
   }
 

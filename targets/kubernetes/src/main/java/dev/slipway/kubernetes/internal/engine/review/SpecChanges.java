@@ -18,7 +18,7 @@ import dev.slipway.kubernetes.internal.change.detail.Cause;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.detail.OptionChange;
-import dev.slipway.kubernetes.internal.change.detail.Value;
+import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import dev.slipway.kubernetes.internal.change.json.JsonLeaves;
 import java.util.ArrayList;
@@ -63,8 +63,8 @@ public final class SpecChanges {
           FieldPath.of("monitoring", "prometheus", "storage", "kind"),
           FieldPath.of("monitoring", "prometheus", "storage", "size"));
 
-  private final Map<FieldPath, Value> before;
-  private final Map<FieldPath, Value> after;
+  private final Map<FieldPath, ChangeValue> before;
+  private final Map<FieldPath, ChangeValue> after;
 
   /** The options that differ, with their secrets. */
   private final List<ValueChange> options;
@@ -72,7 +72,7 @@ public final class SpecChanges {
   /** The optional parts that only one specification has. */
   private final List<OptionChange.OfPart> parts = new ArrayList<>();
 
-  private final Map<FieldPath, Value> defaults;
+  private final Map<FieldPath, ChangeValue> defaults;
 
   /** Compares the deployed specification with the next one. */
   public SpecChanges(ClusterSpec deployed, ClusterSpec next, SpecJson json) {
@@ -111,13 +111,13 @@ public final class SpecChanges {
         .collect(Collectors.toMap(leaf -> leaf.getKey().name(-1), leaf -> leaf.getValue().text()));
   }
 
-  private static Map<FieldPath, Value> leaves(ClusterSpec spec, SpecJson json) {
+  private static Map<FieldPath, ChangeValue> leaves(ClusterSpec spec, SpecJson json) {
     try {
-      Map<FieldPath, Value> leaves =
+      Map<FieldPath, ChangeValue> leaves =
           JsonLeaves.byPath(TREES.readTree(json.write(spec)).path("spec"));
       for (FieldPath path : DURATIONS) {
         leaves.computeIfPresent(
-            path, (same, value) -> new Value(value.text(), Value.Type.DURATION));
+            path, (same, value) -> new ChangeValue(value.text(), ChangeValue.Type.DURATION));
       }
       leaves.keySet().removeIf(path -> path.startsWith(PATCHES));
       spec.patches().stream()
@@ -127,7 +127,7 @@ public final class SpecChanges {
                   Collectors.flatMapping(
                       patch -> patch.operations().stream().map(PatchOperation::toString),
                       Collectors.joining("; "))))
-          .forEach((path, operations) -> leaves.put(path, Value.of(operations)));
+          .forEach((path, operations) -> leaves.put(path, ChangeValue.of(operations)));
       return leaves;
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
@@ -260,8 +260,8 @@ public final class SpecChanges {
             new Delta(
                 new Subject.Options(),
                 option.path().toString(),
-                option.before().map(Value::text),
-                option.after().map(Value::text),
+                option.before().map(ChangeValue::text),
+                option.after().map(ChangeValue::text),
                 Reason.DIFFERS))
         .distinct()
         .toList();

@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.internal.call.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.step.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
@@ -45,16 +45,16 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
     KubernetesClient client = target.client();
     target.admins();
     target.verifier();
-    Set<Permission> permissions =
+    Set<RbacPermission> permissions =
         RequiredPermissions.of(takeover.rendered(), Set.of(), target.version());
     for (String namespace : PodNames.namespaces(takeover.plan())) {
       Stream.of("pods", "persistentvolumeclaims", "secrets")
-          .forEach(resource -> permissions.add(new Permission("patch", "", resource, namespace)));
+          .forEach(resource -> permissions.add(new RbacPermission("patch", "", resource, namespace)));
       Stream.of("get", "create", "patch", "delete")
-          .forEach(verb -> permissions.add(new Permission(verb, "", "configmaps", namespace)));
+          .forEach(verb -> permissions.add(new RbacPermission(verb, "", "configmaps", namespace)));
       Stream.of("services", "serviceaccounts")
-          .forEach(resource -> permissions.add(new Permission("update", "", resource, namespace)));
-      permissions.add(new Permission("update", "policy", "poddisruptionbudgets", namespace));
+          .forEach(resource -> permissions.add(new RbacPermission("update", "", resource, namespace)));
+      permissions.add(new RbacPermission("update", "policy", "poddisruptionbudgets", namespace));
     }
     try (RequestExecutor requests = new RequestExecutor()) {
       new RequiredPermissions(client, requests).check(takeover.plan().name(), permissions);

@@ -33,10 +33,10 @@ final class ChannelSubprotocol implements Subprotocol {
   }
 
   @Override
-  public void take(ByteBuffer bytes, Events events) throws ProtocolException {
+  public void take(ByteBuffer bytes, Events events) throws ProtocolViolationException {
     byte channel = bytes.hasRemaining() ? bytes.get() : -1;
     if (channel != DATA && channel != ERROR) {
-      throw new ProtocolException(
+      throw new ProtocolViolationException(
           "the API server sent a port-forward message for channel "
               + channel
               + " (expected: 0 or 1)");

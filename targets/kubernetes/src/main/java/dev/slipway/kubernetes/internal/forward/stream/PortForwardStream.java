@@ -68,7 +68,7 @@ final class PortForwardStream implements ByteStream, WebSocket.Listener, Subprot
       subprotocol.take(bytes, this);
       more = unreadBytes < MAX_UNREAD_BYTES;
       requestOwed = !more;
-    } catch (ProtocolException e) {
+    } catch (ProtocolViolationException e) {
       end(new IOException(name + ": " + e.getMessage(), e));
       more = true;
     } finally {

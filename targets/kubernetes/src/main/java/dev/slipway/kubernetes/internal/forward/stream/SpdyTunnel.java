@@ -104,7 +104,7 @@ final class SpdyTunnel implements Subprotocol {
   }
 
   @Override
-  public void take(ByteBuffer bytes, Events events) throws ProtocolException {
+  public void take(ByteBuffer bytes, Events events) throws ProtocolViolationException {
     while (bytes.hasRemaining()) {
       if (head.hasRemaining()) {
         head.put(next(bytes, head.remaining()));
@@ -145,7 +145,7 @@ final class SpdyTunnel implements Subprotocol {
     }
   }
 
-  private void complete(int kind, boolean last, Events events) throws ProtocolException {
+  private void complete(int kind, boolean last, Events events) throws ProtocolViolationException {
     switch (kind) {
       case DATA -> endStreamIfLast(last, events);
       case ERRORS -> {
@@ -170,7 +170,7 @@ final class SpdyTunnel implements Subprotocol {
       default -> {
         // Other control frames need no response.
         if ((kind & 0xffff_0000) != CONTROL) {
-          throw new ProtocolException(
+          throw new ProtocolViolationException(
               "the API server sent a port-forward frame that begins with %08x, which is not SPDY/3.1"
                   .formatted(kind));
         }

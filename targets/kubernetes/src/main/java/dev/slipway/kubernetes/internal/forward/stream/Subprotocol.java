@@ -17,9 +17,9 @@ interface Subprotocol {
   /**
    * Decodes a message. Messages must be passed in order, by one thread at a time.
    *
-   * @throws ProtocolException if the message violates this subprotocol
+   * @throws ProtocolViolationException if the message violates this subprotocol
    */
-  void take(ByteBuffer message, Events events) throws ProtocolException;
+  void take(ByteBuffer message, Events events) throws ProtocolViolationException;
 
   /** Receives the decoded content of messages. */
   interface Events {

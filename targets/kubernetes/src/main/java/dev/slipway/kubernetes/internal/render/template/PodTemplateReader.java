@@ -23,16 +23,16 @@ import java.util.stream.Stream;
 
 /**
  * Reads the options of pods from the fields of a pod template, which StatefulSets and Strimzi's
- * resources have in common. Fields that a specification lacks stay {@linkplain Field#unread
+ * resources have in common. Fields that a specification lacks stay {@linkplain ResourceField#unread
  * unread}.
  *
  * @param metadata the field with the labels and annotations
  * @param pod the field with the affinity, the volumes and the other options of the pod
  * @param labels all labels that the pods have
  */
-public record PodTemplateReader(Field metadata, Field pod, Map<String, String> labels) {
+public record PodTemplateReader(ResourceField metadata, ResourceField pod, Map<String, String> labels) {
   /** Reads the requests and limits of a container. */
-  public static ResourcesSpec.Builder resources(Field resources) {
+  public static ResourcesSpec.Builder resources(ResourceField resources) {
     ResourcesSpec.Builder builder = ResourcesSpec.builder();
     Optional<Long> limit = amount(resources.get("limits", "memory"), 0);
     limit.map(DataSize::new).ifPresent(builder::memory);
@@ -50,7 +50,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
   }
 
   /** Returns a quantity with so many further digits; empty if it is zero, which means none. */
-  private static Optional<Long> amount(Field quantity, int digits) {
+  private static Optional<Long> amount(ResourceField quantity, int digits) {
     return quantity
         .as(text -> {
           if (!text.matches("[.\\d]{1,20}([KMGTPE]i|[mkMGTPE]|[eE][-+]?\\d{1,2})?")) {
@@ -62,7 +62,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
   }
 
   /** Reads the options of the pod, and the variables and mounts of one container. */
-  public PodSpec.Builder options(Field container) {
+  public PodSpec.Builder options(ResourceField container) {
     PodSpec.Builder builder = PodSpec.builder();
     metadata.get("labels").entries().forEach((key, value) -> builder.label(key, value.required()));
     metadata
@@ -80,14 +80,14 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
         .number(0)
         .map(seconds -> Duration.ofSeconds(Math.max(1, seconds)))
         .ifPresent(builder::gracePeriod);
-    Map<String, Field> variables = new LinkedHashMap<>();
+    Map<String, ResourceField> variables = new LinkedHashMap<>();
     // The last variable of a name applies.
     container
         .get("env")
         .items()
         .forEach(variable -> variables.put(variable.get("name").peek().orElse(""), variable));
     variables.values().forEach(variable -> variable(variable, builder));
-    for (Field mount : container.get("volumeMounts").items()) {
+    for (ResourceField mount : container.get("volumeMounts").items()) {
       pod.get("volumes").items().stream()
           .filter(volume -> volume.get("name").peek().equals(mount.get("name").peek()))
           .findFirst()
@@ -97,7 +97,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
     return builder;
   }
 
-  private static void variable(Field variable, PodSpec.Builder builder) {
+  private static void variable(ResourceField variable, PodSpec.Builder builder) {
     if (!variable.get("valueFrom").exists()
         && !variable.get("value").peek().orElse("").replace("$$", "").contains("$(")) {
       builder.environment(
@@ -105,7 +105,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
           variable.get("value").text().orElse("").replace("$$", "$"));
     }
     for (VariableSpec.Kind kind : VariableSpec.Kind.values()) {
-      Field source =
+      ResourceField source =
           variable.get(
               "valueFrom", kind == VariableSpec.Kind.SECRET ? "secretKeyRef" : "configMapKeyRef");
       if (source.exists()) {
@@ -119,7 +119,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
     }
   }
 
-  private static Optional<MountSpec> mount(Field volume, Field mount) {
+  private static Optional<MountSpec> mount(ResourceField volume, ResourceField mount) {
     return Map.of(
             MountSpec.Kind.SECRET,
             volume.get("secret", "secretName"),
@@ -134,7 +134,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
         .filter(source -> source.getValue().exists())
         .findAny()
         .map(source -> {
-          Stream.of(volume.get("name"), mount.get("name")).forEach(Field::skip);
+          Stream.of(volume.get("name"), mount.get("name")).forEach(ResourceField::skip);
           Stream.of(volume.get("persistentVolumeClaim", "readOnly"), mount.get("readOnly"))
               .forEach(field -> field.consume("true"));
           return new MountSpec(
@@ -150,7 +150,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
     PlacementSpec.Builder builder = PlacementSpec.builder().antiAffinity(antiAffinity());
     Map<String, String> selector = new TreeMap<>();
     pod.get("nodeSelector").entries().forEach((key, value) -> selector.put(key, value.required()));
-    List<Field> terms =
+    List<ResourceField> terms =
         pod.get(
                 "affinity",
                 "nodeAffinity",
@@ -158,8 +158,8 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
                 "nodeSelectorTerms")
             .items();
     // Several terms are alternatives, which a specification lacks.
-    for (Field expression :
-        terms.size() == 1 ? terms.get(0).get("matchExpressions").items() : List.<Field>of()) {
+    for (ResourceField expression :
+        terms.size() == 1 ? terms.get(0).get("matchExpressions").items() : List.<ResourceField>of()) {
       requirement(expression)
           .ifPresent(requirement -> {
             expression.skip();
@@ -173,7 +173,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
           });
     }
     selector.forEach(builder::nodeSelector);
-    for (Field toleration : pod.get("tolerations").items()) {
+    for (ResourceField toleration : pod.get("tolerations").items()) {
       if (!toleration.get("key").peek().orElse("").isEmpty()) {
         toleration.get("operator").consume("Equal");
         Optional<String> value =
@@ -187,7 +187,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
                 toleration.get("effect").text().filter(effect -> !effect.isEmpty())));
       }
     }
-    for (Field spread : pod.get("topologySpreadConstraints").items()) {
+    for (ResourceField spread : pod.get("topologySpreadConstraints").items()) {
       if (spread.get("whenUnsatisfiable").is("DoNotSchedule")
           && spread.get("maxSkew").is("1")
           && selectsThesePods(spread)) {
@@ -204,7 +204,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
     return builder.build();
   }
 
-  private static Optional<NodeRequirement> requirement(Field expression) {
+  private static Optional<NodeRequirement> requirement(ResourceField expression) {
     List<String> values =
         expression.get("values").items().stream().flatMap(value -> value.peek().stream()).toList();
     return Stream.of(NodeRequirement.Operator.values())
@@ -218,8 +218,8 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
   /** Returns the rule between these pods. One for zones also keeps them on different hosts. */
   private AntiAffinity antiAffinity() {
     AntiAffinity found = AntiAffinity.NONE;
-    Field rules = pod.get("affinity", "podAntiAffinity");
-    Map<Field, Field> terms = new LinkedHashMap<>();
+    ResourceField rules = pod.get("affinity", "podAntiAffinity");
+    Map<ResourceField, ResourceField> terms = new LinkedHashMap<>();
     rules
         .get("preferredDuringSchedulingIgnoredDuringExecution")
         .items()
@@ -228,7 +228,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
         .get("requiredDuringSchedulingIgnoredDuringExecution")
         .items()
         .forEach(term -> terms.put(term, term));
-    for (Map.Entry<Field, Field> rule : terms.entrySet()) {
+    for (Map.Entry<ResourceField, ResourceField> rule : terms.entrySet()) {
       if (selectsThesePods(rule.getValue())) {
         found =
             rule.getKey().get("podAffinityTerm").exists()
@@ -243,7 +243,7 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
   }
 
   /** Returns the required rules of the template's anti-affinity that match the labels. */
-  public List<Field> requiredAntiAffinity() {
+  public List<ResourceField> requiredAntiAffinity() {
     return pod
         .get("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
         .items()
@@ -252,8 +252,8 @@ public record PodTemplateReader(Field metadata, Field pod, Map<String, String> l
         .toList();
   }
 
-  private boolean selectsThesePods(Field term) {
-    Field selector = term.get("labelSelector");
+  private boolean selectsThesePods(ResourceField term) {
+    ResourceField selector = term.get("labelSelector");
     return selector.exists()
         && !term.get("namespaceSelector").exists()
         && selector.get("matchLabels").entries().entrySet().stream()

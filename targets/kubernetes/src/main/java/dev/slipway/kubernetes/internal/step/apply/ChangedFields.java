@@ -15,7 +15,7 @@ import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.kubernetes.internal.change.detail.Cause;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.change.detail.FieldPath;
-import dev.slipway.kubernetes.internal.change.detail.Value;
+import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import dev.slipway.kubernetes.internal.render.image.LiveSettings;
 import dev.slipway.kubernetes.internal.render.image.NodeAgent;
@@ -117,8 +117,8 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
    * Other fields aren't compared, since admission plugins often change them.
    */
   public List<ValueChange> ofContainer(Container wanted, Container there) {
-    Map<FieldPath, Value> after = JsonLeaves.byPath(JsonTrees.of(wanted, serialization));
-    Map<FieldPath, Value> before = JsonLeaves.byPath(JsonTrees.of(there, serialization));
+    Map<FieldPath, ChangeValue> after = JsonLeaves.byPath(JsonTrees.of(wanted, serialization));
+    Map<FieldPath, ChangeValue> before = JsonLeaves.byPath(JsonTrees.of(there, serialization));
     FieldPath container = FieldPath.of("containers").element(wanted.getName());
     return JsonLeaves.changes(before, after).stream()
         .filter(field ->
@@ -147,9 +147,9 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
   /** Returns the fields that differ, with their secrets. */
   private List<ValueChange> fields(HasMetadata wanted, HasMetadata there) {
     JsonNode existing = JsonTrees.of(there, serialization);
-    Map<FieldPath, Value> after =
+    Map<FieldPath, ChangeValue> after =
         JsonLeaves.byPath(JsonTrees.of(SecretData.asStored(wanted), serialization));
-    Map<FieldPath, Value> before = JsonLeaves.byPath(existing);
+    Map<FieldPath, ChangeValue> before = JsonLeaves.byPath(existing);
     // A field that the manifest lacks is removed only if Slipway has set it.
     Set<FieldPath> own =
         there.getMetadata().getManagedFields().stream()
@@ -161,7 +161,7 @@ public record ChangedFields(KubernetesSerialization serialization, List<HasMetad
                     .stream())
             .collect(Collectors.toSet());
     before.keySet().removeIf(path -> !after.containsKey(path) && !own.contains(path));
-    Optional<Map<FieldPath, Value>> result =
+    Optional<Map<FieldPath, ChangeValue>> result =
         admitted.stream()
             .filter(object -> Ownership.named(object).equals(Ownership.named(wanted)))
             .findFirst()

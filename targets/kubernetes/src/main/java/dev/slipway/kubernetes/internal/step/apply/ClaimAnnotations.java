@@ -4,7 +4,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -77,12 +77,12 @@ public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable 
   }
 
   /** Returns the permissions that the changes need. */
-  public List<Permission> permissions() {
+  public List<RbacPermission> permissions() {
     return patches.keySet().stream()
         .flatMap(claim ->
             Stream.of("get", "patch")
                 .map(verb ->
-                    new Permission(
+                    new RbacPermission(
                         verb, "", "persistentvolumeclaims", claim.getMetadata().getNamespace())))
         .toList();
   }

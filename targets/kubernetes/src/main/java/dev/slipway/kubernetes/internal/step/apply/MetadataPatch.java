@@ -8,7 +8,7 @@ import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import dev.slipway.kubernetes.internal.step.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -100,8 +100,8 @@ record MetadataPatch(
     return labels.isEmpty() && annotations.isEmpty();
   }
 
-  Permission permission() {
-    return new Permission("patch", "", object.getPlural(), object.getMetadata().getNamespace());
+  RbacPermission permission() {
+    return new RbacPermission("patch", "", object.getPlural(), object.getMetadata().getNamespace());
   }
 
   /**

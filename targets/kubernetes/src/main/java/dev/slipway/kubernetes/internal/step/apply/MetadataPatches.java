@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.step.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.step.planning.InitialMetadata;
 import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
@@ -26,9 +26,9 @@ import java.util.function.Supplier;
  */
 public final class MetadataPatches {
   private final List<MetadataPatch> patches;
-  private final List<Permission> denied;
+  private final List<RbacPermission> denied;
 
-  private MetadataPatches(List<MetadataPatch> patches, List<Permission> denied) {
+  private MetadataPatches(List<MetadataPatch> patches, List<RbacPermission> denied) {
     this.patches = patches;
     this.denied = denied;
   }
@@ -69,7 +69,7 @@ public final class MetadataPatches {
       }
     }
     patches.removeIf(patch -> patch.isEmpty() || patch.object().isMarkedForDeletion());
-    List<Permission> denied =
+    List<RbacPermission> denied =
         patches.stream()
             .map(MetadataPatch::permission)
             .distinct()
@@ -89,7 +89,7 @@ public final class MetadataPatches {
   }
 
   /** Returns the permissions for lack of which patches are left out. */
-  public List<Permission> denied() {
+  public List<RbacPermission> denied() {
     return denied;
   }
 

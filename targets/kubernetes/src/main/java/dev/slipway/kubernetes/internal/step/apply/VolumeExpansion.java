@@ -10,7 +10,7 @@ import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.call.observe.ClusterIds;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -190,20 +190,20 @@ public record VolumeExpansion(
   }
 
   /** Returns the permissions that the enlargement requires besides those of a deployment. */
-  public Set<Permission> permissions() {
+  public Set<RbacPermission> permissions() {
     return Stream.concat(
             permissions(growing, List.of("get", "watch")),
             permissions(claims, List.of("get", "patch")))
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private static Stream<Permission> permissions(
+  private static Stream<RbacPermission> permissions(
       List<PersistentVolumeClaim> claims, List<String> verbs) {
     return claims.stream()
         .map(claim -> claim.getMetadata().getNamespace())
         .flatMap(namespace ->
             verbs.stream()
-                .map(verb -> new Permission(verb, "", "persistentvolumeclaims", namespace)));
+                .map(verb -> new RbacPermission(verb, "", "persistentvolumeclaims", namespace)));
   }
 
   /**

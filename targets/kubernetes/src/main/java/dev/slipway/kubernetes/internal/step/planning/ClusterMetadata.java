@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step.planning;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collections;
 import java.util.List;
@@ -52,7 +52,7 @@ public record ClusterMetadata(Map<String, String> labels, Map<String, String> an
    * account that only reads shows the patches.
    */
   public static boolean isPatchDenied(KubernetesClient client, String resource, String namespace) {
-    return !new Permission("patch", "", resource, namespace).isGrantedTo(client)
-        && new Permission("delete", "", "pods", namespace).isGrantedTo(client);
+    return !new RbacPermission("patch", "", resource, namespace).isGrantedTo(client)
+        && new RbacPermission("delete", "", "pods", namespace).isGrantedTo(client);
   }
 }

@@ -9,7 +9,7 @@ import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.call.observe.AssumedFacts;
 import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
@@ -59,7 +59,7 @@ public record PermissionReport(TargetContext target, RequestExecutor requests, b
     }
   }
 
-  private void checkWithNodes(ClusterSpec spec, Set<Permission> permissions) {
+  private void checkWithNodes(ClusterSpec spec, Set<RbacPermission> permissions) {
     permissions.remove(RequiredPermissions.TO_LIST_NODES);
     if (!required().missing(permissions).isEmpty()) {
       permissions.add(RequiredPermissions.TO_LIST_NODES);
@@ -91,8 +91,8 @@ public record PermissionReport(TargetContext target, RequestExecutor requests, b
     }
   }
 
-  private Set<Permission> permissions(RenderedPlan rendered) {
-    Set<Permission> permissions =
+  private Set<RbacPermission> permissions(RenderedPlan rendered) {
+    Set<RbacPermission> permissions =
         RequiredPermissions.of(
             rendered, new HashSet<>(PodNames.namespaces(rendered.plan())), target.version());
     permissions.removeIf(permission -> onlyReads && !permission.isForReading());

@@ -11,7 +11,7 @@ import dev.slipway.kubernetes.internal.render.image.RackLookup;
 import dev.slipway.kubernetes.internal.call.observe.ServiceAccountTokens;
 import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.manifest.ServerVersion;
@@ -44,7 +44,7 @@ import java.util.function.Supplier;
  */
 public final class RequiredPermissions {
   /** The permission to read the addresses and labels of Kubernetes nodes. */
-  public static final Permission TO_LIST_NODES = new Permission("list", "", "nodes", "");
+  public static final RbacPermission TO_LIST_NODES = new RbacPermission("list", "", "nodes", "");
 
   private static final Set<String> OF_OBJECTS = Set.of("get", "list", "create", "patch", "delete");
 
@@ -62,15 +62,15 @@ public final class RequiredPermissions {
    * @param created the namespaces that have to be created
    * @param version the version of the API server
    */
-  public static Set<Permission> of(
+  public static Set<RbacPermission> of(
       RenderedPlan rendered, Set<String> created, ServerVersion version) {
-    Set<Permission> permissions = new LinkedHashSet<>();
+    Set<RbacPermission> permissions = new LinkedHashSet<>();
     for (HasMetadata object : rendered.objects()) {
       if (object instanceof Namespace) {
-        permissions.add(new Permission("get", "", "namespaces", ""));
+        permissions.add(new RbacPermission("get", "", "namespaces", ""));
         if (created.contains(object.getMetadata().getName())) {
-          permissions.add(new Permission("create", "", "namespaces", ""));
-          permissions.add(new Permission("patch", "", "namespaces", ""));
+          permissions.add(new RbacPermission("create", "", "namespaces", ""));
+          permissions.add(new RbacPermission("patch", "", "namespaces", ""));
         }
       } else {
         String namespace = object.getMetadata().getNamespace();
@@ -85,7 +85,7 @@ public final class RequiredPermissions {
       add(permissions, Set.of("get", "list", "watch", "delete"), "", "pods", namespace);
       add(permissions, Set.of("watch"), "apps", "statefulsets", namespace);
       add(permissions, Set.of("get"), "", "pods/log", namespace);
-      permissions.addAll(Permission.toForwardPorts(version, namespace));
+      permissions.addAll(RbacPermission.toForwardPorts(version, namespace));
       add(permissions, Set.of("list", "watch"), "", "events", namespace);
       for (String resource :
           List.of(
@@ -115,9 +115,9 @@ public final class RequiredPermissions {
     return permissions;
   }
 
-  private static void addForCredentials(Set<Permission> permissions, SecurityPlan security) {
+  private static void addForCredentials(Set<RbacPermission> permissions, SecurityPlan security) {
     if (security.storesSigningKeys()) {
-      permissions.add(new Permission("get", "", ServiceAccountTokens.KEYS, ""));
+      permissions.add(new RbacPermission("get", "", ServiceAccountTokens.KEYS, ""));
     }
     if (security.tlsListeners().stream()
         .map(listener -> security.spec().listener(listener.name()))
@@ -132,8 +132,8 @@ public final class RequiredPermissions {
   }
 
   /** Returns the permissions that the deletion of these objects requires. */
-  public static Set<Permission> toDelete(Collection<HasMetadata> objects) {
-    Set<Permission> permissions = new LinkedHashSet<>();
+  public static Set<RbacPermission> toDelete(Collection<HasMetadata> objects) {
+    Set<RbacPermission> permissions = new LinkedHashSet<>();
     for (HasMetadata object : objects) {
       String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
       add(permissions, Set.of("delete"), group(object), resource(object), namespace);
@@ -142,20 +142,20 @@ public final class RequiredPermissions {
   }
 
   /** Returns the permission that applying an object requires. */
-  public static Permission toApply(HasMetadata object) {
+  public static RbacPermission toApply(HasMetadata object) {
     String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
-    return new Permission("patch", group(object), resource(object), namespace);
+    return new RbacPermission("patch", group(object), resource(object), namespace);
   }
 
   private static void add(
-      Set<Permission> permissions,
+      Set<RbacPermission> permissions,
       Set<String> verbs,
       String group,
       String resource,
       String namespace) {
     verbs.stream()
         .sorted()
-        .forEach(verb -> permissions.add(new Permission(verb, group, resource, namespace)));
+        .forEach(verb -> permissions.add(new RbacPermission(verb, group, resource, namespace)));
   }
 
   private static String group(HasMetadata object) {
@@ -176,7 +176,7 @@ public final class RequiredPermissions {
    *
    * @throws ApplyException if some are missing; the message lists all of them
    */
-  public void check(String cluster, Set<Permission> wanted) {
+  public void check(String cluster, Set<RbacPermission> wanted) {
     List<String> missing = missing(wanted);
     if (!missing.isEmpty()) {
       throw new ApplyException(
@@ -192,9 +192,9 @@ public final class RequiredPermissions {
   }
 
   /** Returns a line for each of these permissions that the account lacks. */
-  List<String> missing(Set<Permission> wanted) {
+  List<String> missing(Set<RbacPermission> wanted) {
     Map<String, List<ResourceRule>> rules = rules(wanted);
-    List<Permission> unseen =
+    List<RbacPermission> unseen =
         wanted.stream()
             .filter(permission ->
                 permission.namespace().isEmpty()
@@ -215,10 +215,10 @@ public final class RequiredPermissions {
     return missing;
   }
 
-  private Map<String, List<ResourceRule>> rules(Set<Permission> wanted) {
+  private Map<String, List<ResourceRule>> rules(Set<RbacPermission> wanted) {
     List<String> namespaces =
         wanted.stream()
-            .map(Permission::namespace)
+            .map(RbacPermission::namespace)
             .filter(namespace -> !namespace.isEmpty())
             .distinct()
             .toList();
@@ -247,7 +247,7 @@ public final class RequiredPermissions {
         .getResourceRules();
   }
 
-  private static boolean grants(ResourceRule rule, Permission permission) {
+  private static boolean grants(ResourceRule rule, RbacPermission permission) {
     return (rule.getResourceNames() == null || rule.getResourceNames().isEmpty())
         && holds(rule.getVerbs(), permission.verb())
         && holds(rule.getApiGroups(), permission.group())

@@ -119,7 +119,7 @@ class SpdyTunnelTest {
   @Test
   void refusesInvalidFrame() {
     assertThatThrownBy(() -> tunnel.take(frame(0x4854_5450, 0, ""), events))
-        .isInstanceOf(ProtocolException.class)
+        .isInstanceOf(ProtocolViolationException.class)
         .hasMessageContaining("48545450");
   }
 

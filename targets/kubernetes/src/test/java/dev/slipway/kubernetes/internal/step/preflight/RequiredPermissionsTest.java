@@ -4,7 +4,7 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -13,7 +13,7 @@ import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.step.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
-import dev.slipway.kubernetes.internal.call.session.Permission;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.session.TargetOptions;
@@ -70,11 +70,11 @@ class RequiredPermissionsTest {
 
   @Test
   void requiresPortForwardVerbsByServerVersion() {
-    assertThat(Permission.toForwardPorts(ServerVersion.of("1.34"), "n"))
-        .extracting(Permission::verb)
+    assertThat(RbacPermission.toForwardPorts(ServerVersion.of("1.34"), "n"))
+        .extracting(RbacPermission::verb)
         .containsExactly("get");
-    assertThat(Permission.toForwardPorts(ServerVersion.of("1.35"), "n"))
-        .extracting(Permission::verb)
+    assertThat(RbacPermission.toForwardPorts(ServerVersion.of("1.35"), "n"))
+        .extracting(RbacPermission::verb)
         .containsExactly("get", "create");
   }
 
@@ -89,7 +89,7 @@ class RequiredPermissionsTest {
         RequestExecutor requests = new RequestExecutor()) {
       TargetContext context = context(limited, spec("forwarding"), progress -> {});
       RenderedPlan rendered = new DeploymentPlanner(spec("forwarding"), context).next().rendered();
-      Set<Permission> permissions = RequiredPermissions.of(rendered, Set.of(), context.version());
+      Set<RbacPermission> permissions = RequiredPermissions.of(rendered, Set.of(), context.version());
 
       assertThatThrownBy(
               () -> new RequiredPermissions(limited, requests).check("forwarding", permissions))
@@ -148,7 +148,7 @@ class RequiredPermissionsTest {
   private static TargetContext context(
       KubernetesClient client, ClusterSpec spec, Consumer<Progress> progress) {
     return TargetContext.of(
-        TargetOptions.of(client, Timeout.exact(Duration.ofMinutes(10)), progress),
+        TargetOptions.of(client, WaitLimit.exact(Duration.ofMinutes(10)), progress),
         ClusterRef.of(spec));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ClusterPlan;
@@ -73,7 +73,7 @@ class ReplicationThrottleTest {
   private static ReplicationThrottle throttle(Optional<DataSize> perSecond) {
     TargetContext call =
         TargetContext.of(
-            TargetOptions.of(API.client(), Timeout.adaptive(Duration.ofMinutes(1))),
+            TargetOptions.of(API.client(), WaitLimit.adaptive(Duration.ofMinutes(1))),
             ClusterRef.of(PLAN.spec()));
     return new ReplicationThrottle(perSecond, call.under(() -> {}, call.request("test")).state());
   }

@@ -6,7 +6,7 @@ import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.time.WaitLimit;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class PartitionAwaiter {
    * them.
    */
   String[] awaitLeaders() {
-    TopicWriter attempt = new TopicWriter(kafka.eachWithin(Timeout.exact(DESCRIBE_TIMEOUT)));
+    TopicWriter attempt = new TopicWriter(kafka.eachWithin(WaitLimit.exact(DESCRIBE_TIMEOUT)));
     // A topic may have been deleted meanwhile.
     return kafka
         .deadline()

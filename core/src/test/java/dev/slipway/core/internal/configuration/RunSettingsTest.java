@@ -20,16 +20,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConfigurationTest {
+class RunSettingsTest {
   private static final Path FILE = Path.of("slipway.properties");
 
-  private static Configuration configuration(
+  private static RunSettings configuration(
       Map<String, String> run, Map<String, String> environment, Map<String, String> file) {
-    return new Configuration(
+    return new RunSettings(
         name -> Optional.ofNullable(run.get(name)), environment, new UserFile(FILE, file));
   }
 
-  private static Configuration withRunParameter(String name, String value) {
+  private static RunSettings withRunParameter(String name, String value) {
     return configuration(Map.of(name, value), Map.of(), Map.of());
   }
 
@@ -44,7 +44,7 @@ class ConfigurationTest {
   })
   void prefersRunParameterThenVariableThenFile(
       @Nullable String run, @Nullable String variable, @Nullable String file, String expected) {
-    Configuration configuration =
+    RunSettings configuration =
         configuration(
             run == null ? Map.of() : Map.of("slipway.target", run),
             variable == null ? Map.of() : Map.of("SLIPWAY_TARGET", variable),
@@ -116,7 +116,7 @@ class ConfigurationTest {
 
   @Test
   void separatesValuesOfRunAndUser() {
-    Configuration configuration =
+    RunSettings configuration =
         configuration(Map.of(), Map.of("SLIPWAY_REUSE", "false"), Map.of("slipway.reuse", "true"));
 
     assertThat(configuration.valueOfRun(REUSE)).contains(false);

@@ -20,7 +20,7 @@ import java.util.zip.CRC32;
  * They do not protect against manipulation: a cryptographic digest loads a hundred classes in a new
  * JVM.
  */
-public final class Checksum {
+public final class QuickChecksum {
 
   public static final int HEXADECIMAL = 16;
 
@@ -34,7 +34,7 @@ public final class Checksum {
 
   private record Known(long size, FileTime time, long checksum) {}
 
-  private Checksum() {}
+  private QuickChecksum() {}
 
   /** Returns the CRC-32 of a file. It is read again only if its size or its time has changed. */
   public static long of(Path file) throws IOException {

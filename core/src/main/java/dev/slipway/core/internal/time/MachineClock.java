@@ -1,12 +1,12 @@
 package dev.slipway.core.internal.time;
 
 /** The time and the speed of a machine. Tests replace it. */
-public interface Clock {
+public interface MachineClock {
   /** The highest slowdown that counts, so that each wait ends. */
   int MAX_SLOWDOWN = 10;
 
   /** Returns the clock of this machine. */
-  static Clock system() {
+  static MachineClock system() {
     return SystemClock.INSTANCE;
   }
 

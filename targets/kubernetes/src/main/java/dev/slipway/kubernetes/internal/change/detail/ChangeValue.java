@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
  *
  * @param text the value; a secret has the mask instead
  */
-public record Value(String text, Type type) {
+public record ChangeValue(String text, Type type) {
   /** The value of any secret. */
-  public static final Value SECRET = new Value(Secrets.MASK, Type.SECRET);
+  public static final ChangeValue SECRET = new ChangeValue(Secrets.MASK, Type.SECRET);
 
   private static final int MAX_LENGTH = 200;
 
@@ -28,12 +28,12 @@ public record Value(String text, Type type) {
     SECRET
   }
 
-  public static Value of(String text) {
-    return new Value(text, Type.TEXT);
+  public static ChangeValue of(String text) {
+    return new ChangeValue(text, Type.TEXT);
   }
 
-  public static Value of(List<String> elements) {
-    return new Value(
+  public static ChangeValue of(List<String> elements) {
+    return new ChangeValue(
         elements.stream().map(Quotation::ofElement).collect(Collectors.joining(", ", "[", "]")),
         Type.LIST);
   }

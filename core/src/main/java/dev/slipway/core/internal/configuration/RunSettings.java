@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <p>Blanks around a value are ignored, and so is an empty value. Each unknown name is logged once,
  * as a warning.
  */
-public final class Configuration {
+public final class RunSettings {
   private static final Set<String> WARNINGS = ConcurrentHashMap.newKeySet();
 
   /** Matches blanks and invisible characters, which text copied from web pages may contain. */
@@ -34,7 +34,7 @@ public final class Configuration {
   private final Map<String, String> environment;
   private final UserFile file;
 
-  Configuration(
+  RunSettings(
       Function<String, Optional<String>> run, Map<String, String> environment, UserFile file) {
     this.run = run;
     this.environment = environment;
@@ -46,7 +46,7 @@ public final class Configuration {
    *
    * @throws IllegalArgumentException if the user's file can't be read
    */
-  public static Configuration ofProcess() {
+  public static RunSettings ofProcess() {
     return ofTestRun(name -> Optional.ofNullable(System.getProperty(name)));
   }
 
@@ -57,10 +57,10 @@ public final class Configuration {
    *     as JUnit does
    * @throws IllegalArgumentException if the user's file can't be read
    */
-  public static Configuration ofTestRun(Function<String, Optional<String>> parameters) {
+  public static RunSettings ofTestRun(Function<String, Optional<String>> parameters) {
     Map<String, String> environment = System.getenv();
     UserFile file = UserFile.read(environment, System.getProperty("user.home", ""));
-    Configuration configuration = new Configuration(parameters, environment, file);
+    RunSettings configuration = new RunSettings(parameters, environment, file);
     log(configuration.warnings(System.getProperties().stringPropertyNames()));
     return configuration;
   }
@@ -79,7 +79,7 @@ public final class Configuration {
     warnings
         .filter(WARNINGS::add)
         .forEach(warning ->
-            SystemLoggers.of(Configuration.class).log(System.Logger.Level.WARNING, warning));
+            SystemLoggers.of(RunSettings.class).log(System.Logger.Level.WARNING, warning));
   }
 
   private UnknownProperties unknown() {

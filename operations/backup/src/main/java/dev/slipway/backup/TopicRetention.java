@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
  * @param millis the retention by time; {@link #UNLIMITED} if none applies
  * @param bytes the retention by size; {@link #UNLIMITED} if none applies
  */
-record Retention(String policy, long millis, long bytes) {
+record TopicRetention(String policy, long millis, long bytes) {
   static final long UNLIMITED = Long.MAX_VALUE;
 
   /** Kafka's defaults of the topic settings that control the deletion of records. */
@@ -32,10 +32,10 @@ record Retention(String policy, long millis, long bytes) {
           "604800000");
 
   /** Returns the retention of a topic with these own settings on a broker. */
-  static Retention of(Map<String, String> own, Config broker) {
+  static TopicRetention of(Map<String, String> own, Config broker) {
     String policy = value("cleanup.policy", own, broker).orElse("delete");
     if (!policy.contains("delete")) {
-      return new Retention(policy, UNLIMITED, UNLIMITED);
+      return new TopicRetention(policy, UNLIMITED, UNLIMITED);
     }
     long millis =
         value("retention.ms", own, broker)
@@ -50,14 +50,14 @@ record Retention(String policy, long millis, long bytes) {
                     .map(TimeUnit.HOURS::toMillis))
             .orElseGet(() -> Long.parseLong(DEFAULTS.getOrDefault("retention.ms", "")));
     long bytes = value("retention.bytes", own, broker).map(Long::parseLong).orElse(-1L);
-    return new Retention(policy, millis < 0 ? UNLIMITED : millis, bytes < 0 ? UNLIMITED : bytes);
+    return new TopicRetention(policy, millis < 0 ? UNLIMITED : millis, bytes < 0 ? UNLIMITED : bytes);
   }
 
   /**
    * Returns the retention that a topic had in the original cluster. In backups of early versions,
    * topics lack the values that they inherited.
    */
-  static Retention of(ClusterSnapshot.Topic topic, ClusterSnapshot snapshot) {
+  static TopicRetention of(ClusterSnapshot.Topic topic, ClusterSnapshot snapshot) {
     return of(
         topic.settings(),
         BrokerSettings.afterRestore(new Config(List.of()), snapshot.brokerSettings()));
@@ -75,7 +75,7 @@ record Retention(String policy, long millis, long bytes) {
    * Returns a note if this retention deletes restored records, or is stricter than that of the
    * backup.
    */
-  Optional<String> warning(String name, Retention original, RecordStatistics records, Instant now) {
+  Optional<String> warning(String name, TopicRetention original, RecordStatistics records, Instant now) {
     if (records
         .oldest(name)
         .filter(oldest -> Duration.between(oldest, now).toMillis() > millis)
@@ -96,7 +96,7 @@ record Retention(String policy, long millis, long bytes) {
   }
 
   /** Returns a setting by which this retention deletes records that another one keeps. */
-  Optional<StricterSetting> stricterThan(Retention original) {
+  Optional<StricterSetting> stricterThan(TopicRetention original) {
     if (policy.contains("compact") && !original.policy.contains("compact")) {
       return stricter("cleanup.policy", policy, original.policy);
     }

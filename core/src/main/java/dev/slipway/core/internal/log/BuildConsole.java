@@ -6,12 +6,12 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 
 /** Prints text on the console of the program, or of the build that runs the tests. */
-public final class Console {
+public final class BuildConsole {
   /** The standard error of the process. Gradle shows it, and hides {@code System.err} of tests. */
   private static final PrintStream OF_PROCESS =
       new PrintStream(new FileOutputStream(FileDescriptor.err), true, Charset.defaultCharset());
 
-  private Console() {}
+  private BuildConsole() {}
 
   /** Checks whether Gradle has started this JVM for tests. */
   public static boolean isOfGradle() {

@@ -8,22 +8,22 @@ import java.time.Duration;
  * @param duration the limit on an idle machine
  * @param adapts whether the limit is longer while the machine is overloaded
  */
-public record Timeout(Duration duration, boolean adapts) {
+public record WaitLimit(Duration duration, boolean adapts) {
   /** Returns a limit that the load doesn't change. Each limit that a user gives is one. */
-  public static Timeout exact(Duration duration) {
-    return new Timeout(duration, false);
+  public static WaitLimit exact(Duration duration) {
+    return new WaitLimit(duration, false);
   }
 
   /** Returns a limit that follows the speed of the machine, for a default. */
-  public static Timeout adaptive(Duration duration) {
-    return new Timeout(duration, true);
+  public static WaitLimit adaptive(Duration duration) {
+    return new WaitLimit(duration, true);
   }
 
   public Deadline start() {
-    return start(Clock.system());
+    return start(MachineClock.system());
   }
 
-  public Deadline start(Clock clock) {
+  public Deadline start(MachineClock clock) {
     return new Deadline(this, clock);
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * A field of a resource, which may be absent. Fields that are read are remembered, so that all
  * others can be listed.
  */
-public final class Field {
+public final class ResourceField {
   /**
    * The forms of variables that a tool such as envsubst replaces. A name such as the group {@code
    * $Default} is none.
@@ -49,7 +49,7 @@ public final class Field {
    *
    * @param hasEffect false if a cluster is the same with and without the field
    */
-  public record Omission(Field field, String reason, boolean hasEffect) {
+  public record Omission(ResourceField field, String reason, boolean hasEffect) {
     /** Returns the kind of the resource. */
     public String kind() {
       return field.document.root.path("kind").asText("document");
@@ -69,14 +69,14 @@ public final class Field {
     }
   }
 
-  private Field(JsonNode node, String path, Document document) {
+  private ResourceField(JsonNode node, String path, Document document) {
     this.node = node;
     this.path = path;
     this.document = document;
   }
 
-  public static Field root(JsonNode resource, Function<JsonNode, String> places) {
-    return new Field(
+  public static ResourceField root(JsonNode resource, Function<JsonNode, String> places) {
+    return new ResourceField(
         resource, "", new Document(resource, places, new HashSet<>(), new LinkedHashMap<>()));
   }
 
@@ -85,32 +85,32 @@ public final class Field {
   }
 
   /** Returns this field, or another if this one is absent. */
-  public Field or(Field other) {
+  public ResourceField or(ResourceField other) {
     return exists() ? this : other;
   }
 
   /** Returns a nested field. */
-  public Field get(String... keys) {
-    Field field = this;
+  public ResourceField get(String... keys) {
+    ResourceField field = this;
     for (String key : keys) {
       field.require(field.node.isObject(), "an object with fields");
       field =
-          new Field(
+          new ResourceField(
               field.node.path(key), field.path.isEmpty() ? key : field.path + "." + key, document);
     }
     return field;
   }
 
-  public List<Field> items() {
+  public List<ResourceField> items() {
     require(node.isArray(), "a list");
     return IntStream.range(0, node.size())
-        .mapToObj(i -> new Field(node.get(i), path + "[" + i + "]", document))
+        .mapToObj(i -> new ResourceField(node.get(i), path + "[" + i + "]", document))
         .toList();
   }
 
-  public Map<String, Field> entries() {
+  public Map<String, ResourceField> entries() {
     require(node.isObject(), "an object with fields");
-    Map<String, Field> entries = new TreeMap<>();
+    Map<String, ResourceField> entries = new TreeMap<>();
     node.properties().forEach(property -> entries.put(property.getKey(), get(property.getKey())));
     entries.values().removeIf(field -> !field.exists());
     return entries;
@@ -154,7 +154,7 @@ public final class Field {
   }
 
   /** Checks whether two fields have equal content. */
-  public boolean hasContentOf(Field other) {
+  public boolean hasContentOf(ResourceField other) {
     return node.equals(other.node);
   }
 
@@ -223,10 +223,10 @@ public final class Field {
   }
 
   /** Returns the single values and the empty containers in this field, or else the field itself. */
-  public Stream<Field> leaves() {
-    List<Field> children =
+  public Stream<ResourceField> leaves() {
+    List<ResourceField> children =
         node.isArray() ? items() : node.isObject() ? List.copyOf(entries().values()) : List.of();
-    return children.isEmpty() ? Stream.of(this) : children.stream().flatMap(Field::leaves);
+    return children.isEmpty() ? Stream.of(this) : children.stream().flatMap(ResourceField::leaves);
   }
 
   /**
@@ -247,7 +247,7 @@ public final class Field {
   }
 
   /** Returns the largest parts of this field of which nothing was read. */
-  public List<Field> unread() {
+  public List<ResourceField> unread() {
     Set<String> parents = new HashSet<>();
     for (String read : document.read) {
       for (int end = 0; end < read.length(); end++) {
@@ -263,7 +263,7 @@ public final class Field {
    * Returns the largest parts of which nothing was read. Empty ones have no effect, unless they
    * enable a feature.
    */
-  private Stream<Field> unread(Set<String> parents) {
+  private Stream<ResourceField> unread(Set<String> parents) {
     if (!exists()
         || document.read.contains(path)
         || document.read.contains("")

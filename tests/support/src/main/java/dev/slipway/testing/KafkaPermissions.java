@@ -23,8 +23,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Reads, changes and tests the ACLs and quotas of a cluster, given the settings of a client. */
-public final class Permissions {
-  private Permissions() {}
+public final class KafkaPermissions {
+  private KafkaPermissions() {}
 
   /** Creates an ACL that no specification has. */
   public static void allowAll(Map<String, Object> settings, String user) throws Exception {

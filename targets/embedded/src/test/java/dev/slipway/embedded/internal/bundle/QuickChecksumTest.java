@@ -9,26 +9,26 @@ import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ChecksumTest {
+class QuickChecksumTest {
   @TempDir Path folder;
 
   @Test
   void noticesChangeOfFileThatWasRead() throws IOException {
     Path file = Files.writeString(folder.resolve("server.jar"), "whole");
-    long whole = Checksum.of(Files.setLastModifiedTime(file, FileTime.fromMillis(0)));
+    long whole = QuickChecksum.of(Files.setLastModifiedTime(file, FileTime.fromMillis(0)));
 
-    assertThat(Checksum.of(file)).isEqualTo(whole);
-    assertThat(Checksum.of(Files.writeString(file, "other"))).isNotEqualTo(whole);
+    assertThat(QuickChecksum.of(file)).isEqualTo(whole);
+    assertThat(QuickChecksum.of(Files.writeString(file, "other"))).isNotEqualTo(whole);
   }
 
   @Test
   void noticesChangeWithinResolutionOfFileTimes() throws IOException {
     Path file = Files.writeString(folder.resolve("server.jar"), "whole");
     FileTime time = FileTime.from(Files.getLastModifiedTime(file).toInstant().plusSeconds(3600));
-    long whole = Checksum.of(Files.setLastModifiedTime(file, time));
+    long whole = QuickChecksum.of(Files.setLastModifiedTime(file, time));
 
     Files.setLastModifiedTime(Files.writeString(file, "other"), time);
 
-    assertThat(Checksum.of(file)).isNotEqualTo(whole);
+    assertThat(QuickChecksum.of(file)).isNotEqualTo(whole);
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param resource the resource with its subresource, as in {@code pods/log}, or the path of a URL
  *     that is no resource
  */
-public record Permission(String verb, String group, String resource, String namespace) {
+public record RbacPermission(String verb, String group, String resource, String namespace) {
   /**
    * Returns the permissions for forwarding ports of pods. The WebSocket is opened by a GET request,
    * for which API servers from 1.35 on also require {@code create}.
@@ -26,10 +26,10 @@ public record Permission(String verb, String group, String resource, String name
    *     href="https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/">Kubernetes:
    *     AuthorizePodWebsocketUpgradeCreatePermission</a>
    */
-  public static List<Permission> toForwardPorts(ServerVersion version, String namespace) {
+  public static List<RbacPermission> toForwardPorts(ServerVersion version, String namespace) {
     return Stream.of("get", "create")
         .filter(verb -> verb.equals("get") || version.atLeast(1, 35))
-        .map(verb -> new Permission(verb, "", "pods/portforward", namespace))
+        .map(verb -> new RbacPermission(verb, "", "pods/portforward", namespace))
         .toList();
   }
 
