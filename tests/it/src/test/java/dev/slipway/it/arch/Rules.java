@@ -95,7 +95,7 @@ final class Rules {
               BASE + "exposure..",
               BASE + "mesh..",
               BASE + "kubernetes.render..",
-              BASE + "kubernetes.internal.render..",
+              BASE + "kubernetes.internal.render",
               BASE + "kubernetes.internal.render.compatibility..",
               BASE + "kubernetes.internal.render.image..",
               BASE + "kubernetes.mesh..",
