@@ -46,7 +46,8 @@ final class SlipwayCommand {
     this(streams, cancellation, Connection::ofEnvironment);
   }
 
-  SlipwayCommand(StandardStreams streams, Cancellation cancellation, Connection.Factory connections) {
+  SlipwayCommand(
+      StandardStreams streams, Cancellation cancellation, Connection.Factory connections) {
     this.streams = streams;
     this.cancellation = cancellation;
     this.connections = connections;

@@ -15,10 +15,14 @@ import java.util.function.BooleanSupplier;
  * @param err the stream for progress, warnings and failures
  * @param isTerminal tells whether a person can respond to a question
  */
-record StandardStreams(InputStream in, PrintWriter out, PrintWriter err, BooleanSupplier isTerminal) {
+record StandardStreams(
+    InputStream in, PrintWriter out, PrintWriter err, BooleanSupplier isTerminal) {
   static StandardStreams standard() {
     return new StandardStreams(
-        System.in, writer(FileDescriptor.out), writer(FileDescriptor.err), StandardStreams::hasTerminal);
+        System.in,
+        writer(FileDescriptor.out),
+        writer(FileDescriptor.err),
+        StandardStreams::hasTerminal);
   }
 
   private static PrintWriter writer(FileDescriptor descriptor) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.Format;

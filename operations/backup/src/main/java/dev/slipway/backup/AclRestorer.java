@@ -1,8 +1,8 @@
 package dev.slipway.backup;
 
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.Response;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -117,7 +117,8 @@ final class RestoredTopicSettings {
     for (Topic topic : snapshot.topics()) {
       Map<String, String> settings = own.getOrDefault(topic.name(), topic.settings());
       retention.put(
-          topic.name(), brokers.stream().map(broker -> TopicRetention.of(settings, broker)).toList());
+          topic.name(),
+          brokers.stream().map(broker -> TopicRetention.of(settings, broker)).toList());
     }
     return retention;
   }

@@ -50,7 +50,8 @@ record TopicRetention(String policy, long millis, long bytes) {
                     .map(TimeUnit.HOURS::toMillis))
             .orElseGet(() -> Long.parseLong(DEFAULTS.getOrDefault("retention.ms", "")));
     long bytes = value("retention.bytes", own, broker).map(Long::parseLong).orElse(-1L);
-    return new TopicRetention(policy, millis < 0 ? UNLIMITED : millis, bytes < 0 ? UNLIMITED : bytes);
+    return new TopicRetention(
+        policy, millis < 0 ? UNLIMITED : millis, bytes < 0 ? UNLIMITED : bytes);
   }
 
   /**
@@ -75,7 +76,8 @@ record TopicRetention(String policy, long millis, long bytes) {
    * Returns a note if this retention deletes restored records, or is stricter than that of the
    * backup.
    */
-  Optional<String> warning(String name, TopicRetention original, RecordStatistics records, Instant now) {
+  Optional<String> warning(
+      String name, TopicRetention original, RecordStatistics records, Instant now) {
     if (records
         .oldest(name)
         .filter(oldest -> Duration.between(oldest, now).toMillis() > millis)

@@ -2,9 +2,9 @@ package dev.slipway.bitnami;
 
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.engine.takeover.ObjectEdits;
 import dev.slipway.kubernetes.internal.engine.takeover.TakeoverState;
-import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

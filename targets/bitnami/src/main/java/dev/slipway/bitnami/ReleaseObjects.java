@@ -1,10 +1,10 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.problem.Omission.Impact;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
-import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
+import dev.slipway.kubernetes.internal.render.LightKinds;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import io.fabric8.kubernetes.api.model.ConfigMap;

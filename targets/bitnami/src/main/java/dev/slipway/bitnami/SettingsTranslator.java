@@ -1,10 +1,10 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.verify.internal.existing.SettingImpacts;

@@ -1,10 +1,10 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.TargetFacts;
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.internal.time.WaitLimit;

@@ -2,8 +2,8 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.migration.KraftMigration;

@@ -15,7 +15,6 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.problem.RequestRefusedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -39,8 +39,7 @@ class ClassDataArchiveModeTest {
   void createsArchiveByDefault() {
     System.clearProperty("slipway.archive");
 
-    assertThat(ClassDataArchiveMode.of(RunSettings.ofProcess()))
-        .isEqualTo(ClassDataArchiveMode.ON);
+    assertThat(ClassDataArchiveMode.of(RunSettings.ofProcess())).isEqualTo(ClassDataArchiveMode.ON);
     assertThat(EmbeddedTarget.create()).isNotEqualTo(EmbeddedTarget.create().withoutArchive());
   }
 

@@ -6,9 +6,9 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.call.observe.StateReader;
-import dev.slipway.kubernetes.internal.step.planning.LastStage;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.state.ClusterState;
+import dev.slipway.kubernetes.internal.step.planning.LastStage;
 import java.util.Optional;
 import org.slf4j.Logger;
 

@@ -2,11 +2,11 @@ package dev.slipway.kubernetes;
 
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
-import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.state.StateCodec;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.origin.StateLocation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Comparator;

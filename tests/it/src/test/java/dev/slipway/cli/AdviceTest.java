@@ -148,7 +148,8 @@ class AdviceTest {
   private static CommandLine parser() {
     PrintWriter none = new PrintWriter(Writer.nullWriter());
     return new SlipwayCommand(
-            new StandardStreams(InputStream.nullInputStream(), none, none, () -> false), new Cancellation())
+            new StandardStreams(InputStream.nullInputStream(), none, none, () -> false),
+            new Cancellation())
         .commandLine(SlipwayCommand.NAMES);
   }
 

@@ -1,14 +1,13 @@
 package dev.slipway.core.internal.credential;
 
 import dev.slipway.core.internal.advice.Operation;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import java.security.cert.X509Certificate;

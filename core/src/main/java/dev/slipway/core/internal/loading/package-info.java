@@ -6,6 +6,7 @@
 @API(
     status = API.Status.INTERNAL,
     consumers = {
+      "dev.slipway.admin.*",
       "dev.slipway.embedded.*",
       "dev.slipway.junit5.*",
       "dev.slipway.kubernetes.*",

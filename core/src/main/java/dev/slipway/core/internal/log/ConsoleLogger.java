@@ -20,7 +20,8 @@ record ConsoleLogger(String name) implements System.Logger {
   public void log(
       Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable cause) {
     if (isLoggable(level)) {
-      BuildConsole.println("Slipway warning: " + message + (cause == null ? "" : " (" + cause + ")"));
+      BuildConsole.println(
+          "Slipway warning: " + message + (cause == null ? "" : " (" + cause + ")"));
     }
   }
 

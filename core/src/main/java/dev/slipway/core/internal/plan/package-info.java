@@ -2,6 +2,7 @@
 @API(
     status = API.Status.INTERNAL,
     consumers = {
+      "dev.slipway.admin.*",
       "dev.slipway.backup.*",
       "dev.slipway.bitnami.*",
       "dev.slipway.embedded.*",

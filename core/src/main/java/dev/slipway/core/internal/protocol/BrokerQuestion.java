@@ -1,7 +1,6 @@
 package dev.slipway.core.internal.protocol;
 
 import dev.slipway.core.internal.plan.ListenerProtocol;
-import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import java.io.DataInputStream;

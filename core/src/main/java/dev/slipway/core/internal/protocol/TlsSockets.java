@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.protocol;
 
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.pem.PemParser;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.plan.ListenerSecurity;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,10 +1,10 @@
 package dev.slipway.core.internal.security;
 
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.trust.ListenerTrust;
@@ -12,7 +12,6 @@ import dev.slipway.core.internal.user.TrustStores;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.KafkaRequestException;

@@ -1,11 +1,11 @@
 package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.trust.CertificateAuthority;
-import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodePlan;

@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.text.ClassNames;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;

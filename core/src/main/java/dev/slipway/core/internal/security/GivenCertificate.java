@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.security;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.internal.pem.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.Signature;

@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.update;
 
 import dev.slipway.core.facts.TargetFacts;
-import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.UserUpdate;
+import dev.slipway.core.internal.loading.ProviderSearch;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.user.RemovedCertificate;
 import dev.slipway.core.plan.ClusterPlan;

@@ -1,9 +1,9 @@
 package dev.slipway.core.internal.user;
 
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.admin.UserUpdate;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
+import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;

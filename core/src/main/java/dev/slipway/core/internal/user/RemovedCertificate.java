@@ -1,10 +1,10 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.internal.pem.Pem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.probe.SecuredAccess;
 import java.util.Optional;
 import java.util.Set;

@@ -96,7 +96,8 @@ class DeadlineTest {
             return false;
           });
 
-      assertThat(deadline.elapsed()).isBetween(limit, limit.multipliedBy(MachineClock.MAX_SLOWDOWN));
+      assertThat(deadline.elapsed())
+          .isBetween(limit, limit.multipliedBy(MachineClock.MAX_SLOWDOWN));
       clock.slowdown = MachineClock.MAX_SLOWDOWN;
       assertThat(deadline.passed()).isTrue();
     }

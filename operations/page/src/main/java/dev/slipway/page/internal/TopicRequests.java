@@ -1,10 +1,10 @@
 package dev.slipway.page.internal;
 
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package dev.slipway.tls.internal;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.internal.trust.SubjectIssuer;
-import dev.slipway.core.internal.pem.Pem;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

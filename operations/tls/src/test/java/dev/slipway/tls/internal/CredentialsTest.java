@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.GivenCertificate;
 import dev.slipway.core.internal.trust.CertificateAuthority;
-import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.planning.Planner;
 import java.io.StringWriter;

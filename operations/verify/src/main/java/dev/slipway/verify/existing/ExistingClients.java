@@ -1,9 +1,9 @@
 package dev.slipway.verify.existing;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.admin.internal.request.ClientLibrary;
 import dev.slipway.admin.internal.request.KafkaErrors;
 import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;

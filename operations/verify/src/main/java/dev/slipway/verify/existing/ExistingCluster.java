@@ -1,8 +1,8 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.probe.TimeLimit;

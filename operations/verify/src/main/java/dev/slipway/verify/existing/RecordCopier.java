@@ -1,8 +1,8 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.admin.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

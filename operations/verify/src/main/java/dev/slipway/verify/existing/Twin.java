@@ -2,8 +2,8 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.builder.CheckReturnValue;
-import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.version.KafkaJars;
 import dev.slipway.core.internal.version.ServerArtifacts;
 import dev.slipway.core.internal.version.Version;

@@ -1,7 +1,7 @@
 package dev.slipway.k3s.internal;
 
-import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;

@@ -2,10 +2,6 @@ package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.render.ManifestRenderer;
-import dev.slipway.kubernetes.internal.render.compatibility.FormerPod;
-import dev.slipway.kubernetes.internal.render.compatibility.StartDefaults;
-import dev.slipway.kubernetes.internal.render.image.DynamicConfigParts;
-import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;

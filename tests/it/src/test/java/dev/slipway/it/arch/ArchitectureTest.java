@@ -112,7 +112,9 @@ class ArchitectureTest {
             .collect(
                 Collectors.partitioningBy(
                     source ->
-                        source.className().startsWith("dev.slipway.kubernetes.internal.call.state."),
+                        source
+                            .className()
+                            .startsWith("dev.slipway.kubernetes.internal.call.state."),
                     Collectors.flatMapping(
                         source ->
                             annotation.matcher(source.text()).results().map(MatchResult::group),

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.credential.CertificateExpiry;
-import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.security.CertificateReloader;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.ClusterSpec;

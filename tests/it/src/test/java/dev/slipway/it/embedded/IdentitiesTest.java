@@ -11,7 +11,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.kubernetes.UpdatableTarget;
@@ -77,7 +76,8 @@ class IdentitiesTest {
       assertThat(accepts(kafka, stranger.token("billing"))).as("signature").isFalse();
       for (String name : List.of("slipway", "slipway-node", "operations")) {
         assertThatThrownBy(() ->
-                KafkaPermissions.principals(IdentityProvider.withToken(settings, provider.token(name))))
+                KafkaPermissions.principals(
+                    IdentityProvider.withToken(settings, provider.token(name))))
             .hasCauseInstanceOf(ClusterAuthorizationException.class);
       }
 

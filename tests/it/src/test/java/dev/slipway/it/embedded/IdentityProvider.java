@@ -1,8 +1,8 @@
 package dev.slipway.it.embedded;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.model.ListenerSecuritySpec;
-import dev.slipway.core.internal.pem.Pem;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

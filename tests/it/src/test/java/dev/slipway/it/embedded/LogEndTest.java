@@ -3,9 +3,9 @@ package dev.slipway.it.embedded;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicWriter;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.replica.PartitionReplicas;

@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
+import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.internal.protocol.ZooKeeperClient;
 import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.model.Authentication;

@@ -3,12 +3,11 @@ package dev.slipway.it.embedded;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
-import dev.slipway.core.plan.Endpoint;
 import dev.slipway.admin.internal.client.KafkaAdmin;
 import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
-import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.NestedJars;

@@ -11,7 +11,6 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.plan.ListenerProtocol;
-import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.replica.ReplicaSpread;
 import dev.slipway.core.plan.Endpoint;

@@ -4,11 +4,11 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicReader;
 import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;

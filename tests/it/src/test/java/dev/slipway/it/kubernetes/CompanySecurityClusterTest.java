@@ -7,11 +7,11 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.trust.CertificateAuthority;
 import dev.slipway.core.internal.trust.SubjectIssuer;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.it.embedded.IdentityProvider;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -164,7 +164,8 @@ class CompanySecurityClusterTest {
         KafkaPermissions.assertWritesOnly("payments", withCertificate(corp, first, BILLING));
         KafkaPermissions.assertWritesOnly("payments", sso);
         for (String subject : List.of("CN=slipway", "CN=slipway-node")) {
-          assertThatThrownBy(() -> KafkaPermissions.principals(withCertificate(corp, first, subject)))
+          assertThatThrownBy(
+                  () -> KafkaPermissions.principals(withCertificate(corp, first, subject)))
               .hasCauseInstanceOf(ClusterAuthorizationException.class);
         }
         assertThat(scrape(name))
@@ -183,7 +184,8 @@ class CompanySecurityClusterTest {
 
         storeRules(name, "acme_broker_state");
         target.deploy(spec.withoutUser("billing")).close();
-        assertThat(KafkaPermissions.principals(kafka.clientSettings())).containsOnly("User:oidc:jane");
+        assertThat(KafkaPermissions.principals(kafka.clientSettings()))
+            .containsOnly("User:oidc:jane");
         Until.met(() -> scrape(name).contains("acme_broker_state 3.0"));
         assertThat(broker(name).require().getMetadata().getUid()).isEqualTo(pod);
 

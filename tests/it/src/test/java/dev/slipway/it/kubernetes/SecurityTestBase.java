@@ -6,9 +6,9 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.trust.CertificateAuthority;
-import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;

@@ -2,9 +2,9 @@ package dev.slipway.it.simulation;
 
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import dev.slipway.kubernetes.internal.call.pods.StoppedContainer;
+import dev.slipway.kubernetes.internal.render.image.SecretData;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Node;

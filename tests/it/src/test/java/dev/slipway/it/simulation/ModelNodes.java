@@ -1,10 +1,10 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.internal.migration.ZooKeeperMetadata;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.admin.internal.client.KafkaAdmin;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.migration.ZooKeeperMetadata;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.protocol.LogEnd;

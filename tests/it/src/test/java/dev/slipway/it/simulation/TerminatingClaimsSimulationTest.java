@@ -12,12 +12,12 @@ import dev.slipway.kubernetes.ManagedClusterStatus;
 import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
-import dev.slipway.kubernetes.internal.engine.takeover.Takeover;
-import dev.slipway.kubernetes.internal.engine.takeover.TakeoverState;
 import dev.slipway.kubernetes.internal.call.write.Acceptance;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.call.write.Request;
 import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
+import dev.slipway.kubernetes.internal.engine.takeover.Takeover;
+import dev.slipway.kubernetes.internal.engine.takeover.TakeoverState;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -261,7 +261,8 @@ class TerminatingClaimsSimulationTest {
         .create();
     // The authorizer learns of a binding shortly after it is stored.
     try (KubernetesClient account = API.deployer()) {
-      Until.met(() -> new RbacPermission("list", "", resources.get(0), namespace).isGrantedTo(account));
+      Until.met(
+          () -> new RbacPermission("list", "", resources.get(0), namespace).isGrantedTo(account));
     }
   }
 

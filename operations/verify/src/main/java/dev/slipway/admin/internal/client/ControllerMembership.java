@@ -1,11 +1,11 @@
 package dev.slipway.admin.internal.client;
 
-import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.admin.internal.request.KafkaErrors;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.Response;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.VoterPlan;
 import java.time.Duration;
 import java.util.ArrayList;

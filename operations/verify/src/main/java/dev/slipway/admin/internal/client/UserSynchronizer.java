@@ -20,7 +20,6 @@ import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.slipway.verify.internal.existing;
 
-import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.Omission.Impact;

@@ -1,7 +1,7 @@
 package dev.slipway.verify.internal.probe;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.probe.ProbeResult;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.slipway.verify.internal.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.admin.internal.request.KafkaErrors;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;

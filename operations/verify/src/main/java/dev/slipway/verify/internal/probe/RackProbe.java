@@ -1,8 +1,8 @@
 package dev.slipway.verify.internal.probe;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;

@@ -1,7 +1,7 @@
 package dev.slipway.admin.internal.request;
 
-import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.WaitLimit;
 import java.time.Duration;
 

@@ -1,7 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.configuration.ConfigurationProperty;
+import dev.slipway.core.internal.configuration.RunSettings;
 import java.util.Locale;
 
 /** The use of the class-data archive of the servers at a start. */

@@ -36,8 +36,7 @@ public final class ServiceProcess implements AutoCloseable {
   private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError";
 
   private final String name;
-  private final ClassDataArchiveMode archiveMode =
-      ClassDataArchiveMode.of(RunSettings.ofProcess());
+  private final ClassDataArchiveMode archiveMode = ClassDataArchiveMode.of(RunSettings.ofProcess());
   private final PortReservations ports = PortReservations.open();
   private final int port = ports.any();
   private final ClusterDirectory folder;

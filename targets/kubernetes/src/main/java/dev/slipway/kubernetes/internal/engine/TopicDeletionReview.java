@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.internal.settings.NameSuggestion;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.settings.NameSuggestion;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
@@ -16,14 +16,14 @@ import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeSet;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
-import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.call.observe.StateReader;
-import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import dev.slipway.kubernetes.internal.call.session.SkippedEntities;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.state.ClusterState;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -24,7 +24,8 @@ record RequestHeader(int size, short apiKey, short version, int correlationId, b
   /**
    * Reads the header of the next request, which stays in the source.
    *
-   * @throws ProtocolViolationException if the header is invalid, or the request must not be forwarded
+   * @throws ProtocolViolationException if the header is invalid, or the request must not be
+   *     forwarded
    */
   static RequestHeader next(BufferedSource in) throws IOException {
     int size = in.int32(0);

@@ -1,10 +1,9 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.security.Credentials;
-import dev.slipway.core.internal.pem.Pem;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.kubernetes.internal.forward.stream.ByteStream;
 import dev.slipway.kubernetes.internal.forward.stream.TlsStream;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.internal.render.Contributions.Part;
 import dev.slipway.kubernetes.internal.render.FieldConflicts.Claim;
+import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.mesh.RenderedObjects;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.ArrayList;

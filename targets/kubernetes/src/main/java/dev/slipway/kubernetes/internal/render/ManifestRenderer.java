@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.render.compatibility.FormerPod;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.render.image.DynamicConfigParts;
+import dev.slipway.kubernetes.internal.render.compatibility.FormerPod;
 import dev.slipway.kubernetes.internal.render.compatibility.StartDefaults;
+import dev.slipway.kubernetes.internal.render.image.DynamicConfigParts;
 import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;

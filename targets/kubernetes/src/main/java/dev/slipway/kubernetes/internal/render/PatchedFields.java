@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.render;
 
-import dev.slipway.kubernetes.internal.render.image.PatchRecord;
 import dev.slipway.kubernetes.internal.change.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.render.image.PatchRecord;
 import dev.slipway.kubernetes.internal.render.library.JsonTrees;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

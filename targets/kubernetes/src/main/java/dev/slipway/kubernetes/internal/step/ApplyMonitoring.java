@@ -2,11 +2,11 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.step.await.MonitoringAwaiter;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.pods.PodWatch;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.step.await.MonitoringAwaiter;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.List;
 
 /** Applies the monitoring workloads, and waits until they serve. Kubernetes restarts their pods. */

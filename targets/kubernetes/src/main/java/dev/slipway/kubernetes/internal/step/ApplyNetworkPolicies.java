@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;

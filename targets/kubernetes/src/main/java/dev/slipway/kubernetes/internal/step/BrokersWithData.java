@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.render.image.NodeAgent;
 import dev.slipway.kubernetes.internal.call.session.UnrenderedFile;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.image.NodeAgent;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;

@@ -7,14 +7,14 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
-import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.step.difference.Scaling;
-import dev.slipway.kubernetes.internal.step.replica.DrainMoves;
 import dev.slipway.kubernetes.internal.call.session.NameList;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.session.StateStore;
 import dev.slipway.kubernetes.internal.call.state.StateField;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.step.difference.Scaling;
+import dev.slipway.kubernetes.internal.step.replica.DrainMoves;
 import java.util.List;
 import java.util.Set;
 

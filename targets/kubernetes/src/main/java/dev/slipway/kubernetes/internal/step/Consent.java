@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeSet;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.state.StateValues;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.Optional;
 
 /**

@@ -2,9 +2,9 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.Effect;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.List;
 import java.util.Set;
 

@@ -6,14 +6,14 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
+import dev.slipway.kubernetes.internal.call.pods.PodWatch;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.call.session.UnrenderedFile;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.render.image.StartScript;
-import dev.slipway.kubernetes.internal.call.pods.PodWatch;
 import dev.slipway.kubernetes.internal.step.restart.PreRestartHook;
 import dev.slipway.kubernetes.internal.step.restart.RollingRestart;
-import dev.slipway.kubernetes.internal.call.session.PodNames;
-import dev.slipway.kubernetes.internal.call.session.UnrenderedFile;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,14 +2,14 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.step.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
-import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.Effect;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.change.risk.RiskCode;
+import dev.slipway.kubernetes.internal.step.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +40,8 @@ final class ExpandVolumes implements DeploymentStep {
 
   @Override
   public Set<RbacPermission> permissions(Difference difference) {
-    Set<RbacPermission> permissions = new LinkedHashSet<>(difference.volumeExpansion().permissions());
+    Set<RbacPermission> permissions =
+        new LinkedHashSet<>(difference.volumeExpansion().permissions());
     permissions.addAll(difference.claimAnnotations().permissions());
     return permissions;
   }

@@ -12,16 +12,16 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
 import dev.slipway.kubernetes.internal.call.changeset.NotCompared;
-import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.change.risk.RiskCode;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.session.StateStore;
-import dev.slipway.kubernetes.internal.step.setting.RunningVersions;
 import dev.slipway.kubernetes.internal.call.state.FeatureVersion;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.write.Acceptance;
 import dev.slipway.kubernetes.internal.call.write.Effect;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.change.risk.RiskCode;
+import dev.slipway.kubernetes.internal.step.setting.RunningVersions;
 import java.util.Optional;
 
 /** Raises the feature versions of a KRaft cluster, unless the target holds before that. */

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.internal.step.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.step.apply.VolumeExpansion;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

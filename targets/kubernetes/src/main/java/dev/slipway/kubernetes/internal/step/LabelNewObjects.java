@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.step.apply.MetadataPatches;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.step.apply.MetadataPatches;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.step.difference.MeshMigration;
 import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.render.SecretSource;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.MeshReport;
 import java.util.stream.Stream;

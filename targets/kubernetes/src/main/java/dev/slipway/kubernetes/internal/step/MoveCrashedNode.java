@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.call.pods.PodHealth;
+import dev.slipway.kubernetes.internal.render.image.DataValidation;
 import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.step.difference.FirstStarts;
-import dev.slipway.kubernetes.internal.render.image.DataValidation;
-import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /**

@@ -1,14 +1,14 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.NodePlan;
+import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.call.session.PagedList;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.step.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.step.apply.PodPlacement;
 import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.step.planning.VolumeSpread;
-import dev.slipway.kubernetes.internal.call.session.PagedList;
-import dev.slipway.kubernetes.internal.call.session.PodNames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

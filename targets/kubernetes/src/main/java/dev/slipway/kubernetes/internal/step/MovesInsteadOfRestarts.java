@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.step.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.state.StateValues;
+import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.step.difference.OutdatedPods;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Set;

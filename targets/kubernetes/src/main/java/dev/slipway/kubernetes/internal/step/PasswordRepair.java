@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.admin.IncompleteOperationException;
 import dev.slipway.core.internal.admin.UserUpdate;
+import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.BrokerPasswords;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.StorageSpec;
@@ -14,15 +14,15 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.session.Failures;
+import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.step.listener.AddressVerifier;
 import dev.slipway.kubernetes.internal.step.listener.DynamicListeners;
 import dev.slipway.kubernetes.internal.step.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.step.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.step.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.step.restart.PreRestartHook;
-import dev.slipway.kubernetes.internal.call.session.Failures;
-import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
-import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.step.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.step.setting.PlannedSettings;
 import java.time.Duration;

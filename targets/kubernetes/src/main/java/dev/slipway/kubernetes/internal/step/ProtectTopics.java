@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.step.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.step.setting.TopicProtection;
-import dev.slipway.kubernetes.internal.call.state.StateField;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.call.state.StateField;
+import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
 import java.util.List;
 import java.util.stream.Collectors;
 

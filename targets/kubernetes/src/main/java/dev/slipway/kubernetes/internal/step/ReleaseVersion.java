@@ -5,9 +5,9 @@ import dev.slipway.core.internal.image.KafkaImage;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.render.image.StartScript;
 import dev.slipway.kubernetes.internal.call.session.UnrenderedFile;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.image.StartScript;
 import java.util.Optional;
 import java.util.stream.Stream;
 

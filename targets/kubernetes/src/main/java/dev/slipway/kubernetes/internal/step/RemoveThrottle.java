@@ -4,10 +4,10 @@ import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
+import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.step.replica.ReplicationThrottle;
-import dev.slipway.kubernetes.internal.call.state.StateField;
 import java.util.List;
 
 /** Removes the replication throttle that an interrupted call has left. */

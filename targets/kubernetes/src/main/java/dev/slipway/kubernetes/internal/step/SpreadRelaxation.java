@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.step.apply.Applier;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.step.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.step.apply.Applier;
+import dev.slipway.kubernetes.internal.step.planning.VolumeSpread;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;

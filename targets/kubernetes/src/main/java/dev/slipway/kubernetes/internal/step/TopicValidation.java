@@ -11,8 +11,8 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.state.StateField;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.List;
 
 /**

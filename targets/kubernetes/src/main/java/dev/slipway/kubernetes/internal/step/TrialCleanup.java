@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.step.apply.ProvisionedVolumes;
 import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
-import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.RbacPermission;
-import dev.slipway.kubernetes.internal.call.session.PodNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -43,7 +43,9 @@ record TrialCleanup(Rollout rollout) {
   }
 
   private static List<RbacPermission> ofVolumes(String... verbs) {
-    return Stream.of(verbs).map(verb -> new RbacPermission(verb, "", "persistentvolumes", "")).toList();
+    return Stream.of(verbs)
+        .map(verb -> new RbacPermission(verb, "", "persistentvolumes", ""))
+        .toList();
   }
 
   /** Runs work with trials, and leaves none of their objects if it fails. */

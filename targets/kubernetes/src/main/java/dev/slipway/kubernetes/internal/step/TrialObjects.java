@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.step.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.step.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
 import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.step.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import java.util.List;
 

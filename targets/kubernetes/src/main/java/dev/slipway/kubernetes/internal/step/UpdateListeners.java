@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.IncompleteOperationException;
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;

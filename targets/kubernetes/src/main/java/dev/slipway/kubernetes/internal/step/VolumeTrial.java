@@ -2,14 +2,14 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.call.pods.PodHealth;
-import dev.slipway.kubernetes.internal.step.preflight.VolumeMoveCheck;
-import dev.slipway.kubernetes.internal.render.StrangerPod;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.session.TransientErrors;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.StrangerPod;
+import dev.slipway.kubernetes.internal.step.apply.VolumeMove;
+import dev.slipway.kubernetes.internal.step.preflight.VolumeMoveCheck;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.HasMetadata;

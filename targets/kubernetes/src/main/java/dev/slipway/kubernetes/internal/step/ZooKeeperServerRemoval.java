@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;

@@ -4,8 +4,8 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;

@@ -49,7 +49,8 @@ class ClusterDeployerTest {
 
   private static TargetContext context(ClusterSpec spec) {
     return TargetContext.of(
-        TargetOptions.of(API.client(), WaitLimit.exact(LIMIT), progress -> {}), ClusterRef.of(spec));
+        TargetOptions.of(API.client(), WaitLimit.exact(LIMIT), progress -> {}),
+        ClusterRef.of(spec));
   }
 
   private static void apply(ClusterSpec spec) {

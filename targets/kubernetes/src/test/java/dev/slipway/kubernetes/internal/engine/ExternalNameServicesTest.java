@@ -3,13 +3,13 @@ package dev.slipway.kubernetes.internal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.kubernetes.internal.step.apply.Applier;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.write.TestWriters;
+import dev.slipway.kubernetes.internal.step.apply.Applier;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

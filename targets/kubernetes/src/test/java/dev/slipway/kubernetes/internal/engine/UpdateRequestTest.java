@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.step.difference.TestClusters;
 import dev.slipway.kubernetes.internal.call.state.PendingUpdate;
 import dev.slipway.kubernetes.internal.call.state.RolloutScope;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.state.TestStates;
 import dev.slipway.kubernetes.internal.call.state.Unfinished;
 import dev.slipway.kubernetes.internal.call.write.UndoneChanges;
+import dev.slipway.kubernetes.internal.step.difference.TestClusters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

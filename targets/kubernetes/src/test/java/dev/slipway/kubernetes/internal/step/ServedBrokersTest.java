@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.render.image.NodeAgent;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

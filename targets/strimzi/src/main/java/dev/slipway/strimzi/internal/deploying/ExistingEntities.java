@@ -1,7 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.admin.Retentions;
+import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;

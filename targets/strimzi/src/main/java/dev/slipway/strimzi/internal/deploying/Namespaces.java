@@ -1,10 +1,10 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.call.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.strimzi.internal.resource.Kind;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

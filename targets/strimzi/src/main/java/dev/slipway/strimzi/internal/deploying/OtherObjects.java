@@ -1,8 +1,8 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.render.OwnerObject;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,15 +1,14 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.internal.pem.Pem;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;

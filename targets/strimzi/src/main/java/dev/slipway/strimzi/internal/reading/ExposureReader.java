@@ -248,7 +248,9 @@ record ExposureReader(
     balancers = withNames(isRendered ? balancers : balancers.port(port));
     balancers =
         balancers.addresses(
-            ofBrokers("loadBalancerIP").stream().map(ResourceField::required).toArray(String[]::new));
+            ofBrokers("loadBalancerIP").stream()
+                .map(ResourceField::required)
+                .toArray(String[]::new));
     balancers = option("externalTrafficPolicy").consume("Local") ? balancers.local() : balancers;
     return option("allocateLoadBalancerNodePorts").consume("false")
         ? balancers.withoutNodePorts()
@@ -265,7 +267,8 @@ record ExposureReader(
             .orElseGet(() ->
                 hosts.isEmpty()
                     ? unnamed
-                    : unnamed.hosts(hosts.stream().map(ResourceField::required).toArray(String[]::new)));
+                    : unnamed.hosts(
+                        hosts.stream().map(ResourceField::required).toArray(String[]::new)));
     boolean hasBootstrap = hasBootstrapLoadBalancer();
     balancers = hasBootstrap ? bootstrapLoadBalancer(balancers) : balancers;
     List<ResourceField> annotations = ofBrokers("annotations");

@@ -32,7 +32,9 @@ final class RankedOmissions {
    * @throws IllegalArgumentException if there are too many
    */
   RankedOmissions(
-      List<ResourceField> resources, List<SettingsReader.Corrected> corrected, List<Problem> errors) {
+      List<ResourceField> resources,
+      List<SettingsReader.Corrected> corrected,
+      List<Problem> errors) {
     for (ResourceField resource : resources) {
       for (ResourceField.Omission omission : resource.omissions()) {
         if (all.size() == MAX_OMISSIONS) {

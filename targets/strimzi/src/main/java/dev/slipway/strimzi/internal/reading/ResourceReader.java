@@ -14,8 +14,8 @@ import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.kubernetes.KubernetesResources;
-import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.kubernetes.internal.render.template.PodTemplateReader;
+import dev.slipway.kubernetes.internal.render.template.ResourceField;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -254,7 +254,8 @@ public final class ResourceReader {
   }
 
   /** Lists the fields of the {@code Kafka} resource that have no effect beside pools. */
-  private void noteReplacedByPools(List<ResourceField> ofBrokers, List<ResourceField> ofControllers) {
+  private void noteReplacedByPools(
+      List<ResourceField> ofBrokers, List<ResourceField> ofControllers) {
     for (String key : List.of("replicas", "storage")) {
       if (Stream.concat(ofBrokers.stream(), ofControllers.stream())
           .allMatch(pool -> pool.get("spec", key).exists())) {
@@ -285,7 +286,8 @@ public final class ResourceReader {
   private List<ResourceField> pools(NodeRole role) {
     List<ResourceField> pools = new ArrayList<>();
     for (ResourceField pool : resources.all(Kind.POOL)) {
-      List<String> roles = pool.get("spec", "roles").items().stream().map(ResourceField::required).toList();
+      List<String> roles =
+          pool.get("spec", "roles").items().stream().map(ResourceField::required).toList();
       if (roles.contains(role.word()) && !pool.get("spec", "replicas").consume("0")) {
         pools.add(pool);
       }
@@ -458,7 +460,8 @@ public final class ResourceReader {
       if (operators.get(operator).entries().isEmpty()) {
         operators.get(operator).skip();
       }
-      for (ResourceField variable : operators.get("template", operator + "Container", "env").items()) {
+      for (ResourceField variable :
+          operators.get("template", operator + "Container", "env").items()) {
         ResourceField value = variable.get("value");
         if (variables.contains(variable.get("name").peek().orElse(""))
             && (value.is(ResourceRenderer.QUEUE_SIZE) || value.is("false"))) {

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param parts its pools, topics and users
  * @param listed all resources whose omissions concern the cluster
  */
-record ResourceSelection(ResourceField kafka, List<ResourceField> parts, List<ResourceField> listed) {
+record ResourceSelection(
+    ResourceField kafka, List<ResourceField> parts, List<ResourceField> listed) {
 
   private static final int MAX_NAMES = 10;
   private static final int ASSUMED_BROKERS = 3;
@@ -43,7 +44,8 @@ record ResourceSelection(ResourceField kafka, List<ResourceField> parts, List<Re
             .filter(
                 resource -> resource.get("apiVersion").peek().orElse("").contains("strimzi.io/"))
             .toList();
-    List<ResourceField> clusters = all.stream().filter(resource -> is(resource, Kind.KAFKA)).toList();
+    List<ResourceField> clusters =
+        all.stream().filter(resource -> is(resource, Kind.KAFKA)).toList();
     List<ResourceField> found =
         withoutCopies(
             clusters.stream()
@@ -96,7 +98,8 @@ record ResourceSelection(ResourceField kafka, List<ResourceField> parts, List<Re
         withAssumed.get(0), withAssumed, parts.stream().noneMatch(part -> label(part).exists()));
   }
 
-  private static ResourceSelection select(ResourceField kafka, List<ResourceField> all, boolean lacksAllLabels) {
+  private static ResourceSelection select(
+      ResourceField kafka, List<ResourceField> all, boolean lacksAllLabels) {
     List<ResourceField> parts = new ArrayList<>();
     List<ResourceField> listed = new ArrayList<>();
     Set<String> clusters =
@@ -145,7 +148,8 @@ record ResourceSelection(ResourceField kafka, List<ResourceField> parts, List<Re
     List<ResourceField> distinct = withoutCopies(parts);
     Map<List<String>, ResourceField> byName = new HashMap<>();
     for (ResourceField part : distinct) {
-      ResourceField first = byName.putIfAbsent(List.of(part.get("kind").required(), name(part)), part);
+      ResourceField first =
+          byName.putIfAbsent(List.of(part.get("kind").required(), name(part)), part);
       if (first != null) {
         throw part.get("metadata", "name")
             .invalid(
@@ -273,7 +277,8 @@ record ResourceSelection(ResourceField kafka, List<ResourceField> parts, List<Re
         users.stream().anyMatch(user -> user.get("spec", "authorization").exists());
     Json spec =
         object("listeners", listeners).putIf(authorizes, "authorization", object("type", "simple"));
-    ResourceField kafka = resource(Kind.KAFKA, object("name", name), object("kafka", spec), parts.get(0));
+    ResourceField kafka =
+        resource(Kind.KAFKA, object("name", name), object("kafka", spec), parts.get(0));
     kafka
         .get("kind")
         .omit("there is no such resource, so a cluster with Kafka's default settings is assumed");

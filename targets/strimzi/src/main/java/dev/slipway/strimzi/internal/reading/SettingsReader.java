@@ -106,7 +106,10 @@ final class SettingsReader {
           } else if (value.isList()) {
             value.skip();
             settings.put(
-                key, value.items().stream().map(ResourceField::required).collect(Collectors.joining(",")));
+                key,
+                value.items().stream()
+                    .map(ResourceField::required)
+                    .collect(Collectors.joining(",")));
           } else {
             settings.put(key, value.required());
           }

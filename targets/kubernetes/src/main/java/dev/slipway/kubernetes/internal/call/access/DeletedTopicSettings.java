@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.call.access;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.topic.TopicSettingsLog;

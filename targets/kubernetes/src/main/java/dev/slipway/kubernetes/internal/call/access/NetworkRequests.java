@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.call.access;
 
+import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
-import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.protocol.ControllerLook;
@@ -25,10 +25,10 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.internal.agent.ReplicaLogClient;
-import dev.slipway.kubernetes.internal.forward.PlainForwarder;
-import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.call.session.NodeRequests;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.forward.PlainForwarder;
+import dev.slipway.kubernetes.internal.forward.PodPort;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;

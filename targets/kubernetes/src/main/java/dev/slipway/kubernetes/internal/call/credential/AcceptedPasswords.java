@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.call.credential;
 
+import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.internal.admin.UserUpdate;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.call.credential;
 
-import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.pem.Pem;
+import dev.slipway.core.internal.security.CredentialIssuer;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.call.observe;
 
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.Visible;
 import dev.slipway.kubernetes.spi.ProviderSource;

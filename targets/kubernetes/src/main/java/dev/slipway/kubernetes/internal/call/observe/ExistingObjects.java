@@ -1,13 +1,13 @@
 package dev.slipway.kubernetes.internal.call.observe;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.render.AliasTrace;
-import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.state.ClusterState;
 import dev.slipway.kubernetes.internal.call.state.StateCodec;
+import dev.slipway.kubernetes.internal.render.AliasTrace;
+import dev.slipway.kubernetes.internal.render.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;

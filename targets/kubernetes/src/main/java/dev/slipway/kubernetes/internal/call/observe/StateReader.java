@@ -3,10 +3,10 @@ package dev.slipway.kubernetes.internal.call.observe;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.render.SecretSource;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.state.ClusterState;
+import dev.slipway.kubernetes.internal.render.SecretSource;
 import java.util.Optional;
 
 /** Completes the stored state of a cluster with its secrets, and with the facts for its plan. */

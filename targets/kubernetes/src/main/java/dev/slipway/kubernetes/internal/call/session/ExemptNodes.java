@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.call.session;
 
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.render.image.DataValidation;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.image.DataValidation;
 import java.util.Set;
 import java.util.TreeSet;
 

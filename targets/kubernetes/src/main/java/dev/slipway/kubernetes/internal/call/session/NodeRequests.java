@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.call.session;
 
-import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.protocol.LogEnd;

@@ -120,7 +120,8 @@ public record TargetOptions(
   }
 
   /** Returns a copy whose requests to nodes go to a model, and whose process can be paused. */
-  public TargetOptions simulating(Function<KafkaAdmission, NodeRequests> model, MachineClock simulated) {
+  public TargetOptions simulating(
+      Function<KafkaAdmission, NodeRequests> model, MachineClock simulated) {
     return new TargetOptions(
         client,
         limit,

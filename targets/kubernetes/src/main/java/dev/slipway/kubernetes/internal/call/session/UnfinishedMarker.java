@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.call.session;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.render.image.NodeAgent;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.image.NodeAgent;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.call.session;
 
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

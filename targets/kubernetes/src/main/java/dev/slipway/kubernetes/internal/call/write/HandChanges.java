@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.call.write;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.text.PrintableText;
-import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;

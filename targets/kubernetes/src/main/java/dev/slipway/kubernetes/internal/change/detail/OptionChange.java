@@ -39,7 +39,8 @@ public sealed interface OptionChange {
 
     @Override
     public String signed() {
-      List<ChangeValue> present = Stream.concat(value.before().stream(), value.after().stream()).toList();
+      List<ChangeValue> present =
+          Stream.concat(value.before().stream(), value.after().stream()).toList();
       return sign()
           + value.path()
           + ": "

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param before the present value; empty if there is none
  * @param after the planned value; empty if the present one is removed
  */
-public record ValueChange(Kind kind, FieldPath path, Optional<ChangeValue> before, Optional<ChangeValue> after)
+public record ValueChange(
+    Kind kind, FieldPath path, Optional<ChangeValue> before, Optional<ChangeValue> after)
     implements Cause {
   private static final String ABSENT = "(none)";
 

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.change.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.detail.ChangeValue;
+import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +42,9 @@ public final class JsonLeaves {
         FieldPath.ROOT,
         tree,
         (path, leaf) ->
-            leaves.put(path, leaf.isArray() ? ChangeValue.of(texts(leaf)) : ChangeValue.of(leaf.asText())));
+            leaves.put(
+                path,
+                leaf.isArray() ? ChangeValue.of(texts(leaf)) : ChangeValue.of(leaf.asText())));
     return leaves;
   }
 

@@ -3,15 +3,15 @@ package dev.slipway.kubernetes.internal.engine.takeover;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.call.credential.SaslPasswords;
-import dev.slipway.kubernetes.internal.step.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
-import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.session.TransientErrors;
+import dev.slipway.kubernetes.internal.step.preflight.RequiredPermissions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -49,11 +49,13 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
         RequiredPermissions.of(takeover.rendered(), Set.of(), target.version());
     for (String namespace : PodNames.namespaces(takeover.plan())) {
       Stream.of("pods", "persistentvolumeclaims", "secrets")
-          .forEach(resource -> permissions.add(new RbacPermission("patch", "", resource, namespace)));
+          .forEach(
+              resource -> permissions.add(new RbacPermission("patch", "", resource, namespace)));
       Stream.of("get", "create", "patch", "delete")
           .forEach(verb -> permissions.add(new RbacPermission(verb, "", "configmaps", namespace)));
       Stream.of("services", "serviceaccounts")
-          .forEach(resource -> permissions.add(new RbacPermission("update", "", resource, namespace)));
+          .forEach(
+              resource -> permissions.add(new RbacPermission("update", "", resource, namespace)));
       permissions.add(new RbacPermission("update", "policy", "poddisruptionbudgets", namespace));
     }
     try (RequestExecutor requests = new RequestExecutor()) {

@@ -1,8 +1,7 @@
 package dev.slipway.kubernetes.internal.render.compatibility;
 
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.render.image.ImageRegistry;
-import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -35,6 +34,7 @@ public final class FormerImageName {
   }
 
   private static Optional<String> hash(PodTemplateSpec template) {
-    return Optional.ofNullable(template.getMetadata().getAnnotations().get(InternalLabels.CONFIG_HASH));
+    return Optional.ofNullable(
+        template.getMetadata().getAnnotations().get(InternalLabels.CONFIG_HASH));
   }
 }

@@ -5,13 +5,6 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.VersionedSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Names the registry of the default images, since CRI-O can refuse short names. */

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param pod the field with the affinity, the volumes and the other options of the pod
  * @param labels all labels that the pods have
  */
-public record PodTemplateReader(ResourceField metadata, ResourceField pod, Map<String, String> labels) {
+public record PodTemplateReader(
+    ResourceField metadata, ResourceField pod, Map<String, String> labels) {
   /** Reads the requests and limits of a container. */
   public static ResourcesSpec.Builder resources(ResourceField resources) {
     ResourcesSpec.Builder builder = ResourcesSpec.builder();
@@ -159,7 +160,9 @@ public record PodTemplateReader(ResourceField metadata, ResourceField pod, Map<S
             .items();
     // Several terms are alternatives, which a specification lacks.
     for (ResourceField expression :
-        terms.size() == 1 ? terms.get(0).get("matchExpressions").items() : List.<ResourceField>of()) {
+        terms.size() == 1
+            ? terms.get(0).get("matchExpressions").items()
+            : List.<ResourceField>of()) {
       requirement(expression)
           .ifPresent(requirement -> {
             expression.skip();

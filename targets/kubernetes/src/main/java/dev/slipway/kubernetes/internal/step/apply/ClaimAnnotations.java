@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.step.apply;
 
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
-import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.LinkedHashMap;

@@ -2,14 +2,14 @@ package dev.slipway.kubernetes.internal.step.apply;
 
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
+import dev.slipway.kubernetes.internal.call.session.ApiServerError;
+import dev.slipway.kubernetes.internal.call.session.RbacPermission;
+import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.change.detail.Cause;
 import dev.slipway.kubernetes.internal.change.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.detail.ValueChange;
 import dev.slipway.kubernetes.internal.step.planning.ClusterMetadata;
-import dev.slipway.kubernetes.internal.call.session.ApiServerError;
-import dev.slipway.kubernetes.internal.call.session.RbacPermission;
-import dev.slipway.kubernetes.internal.call.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

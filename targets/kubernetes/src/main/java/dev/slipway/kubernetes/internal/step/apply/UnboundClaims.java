@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.step.apply;
 
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.state.StateValues;
 import dev.slipway.kubernetes.internal.call.state.Unfinished;
 import dev.slipway.kubernetes.internal.call.write.Acceptance;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;

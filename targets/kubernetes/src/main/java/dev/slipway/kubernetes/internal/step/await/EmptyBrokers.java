@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step.await;
 
-import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.BrokerPlan;
@@ -10,9 +10,9 @@ import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.render.image.NodeAgent;
 import dev.slipway.kubernetes.internal.call.pods.WaitingBroker;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.render.image.NodeAgent;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

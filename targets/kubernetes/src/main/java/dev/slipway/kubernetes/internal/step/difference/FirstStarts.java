@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.step.difference;
 
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.render.image.DataValidation;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
+import dev.slipway.kubernetes.internal.render.image.DataValidation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,19 +1,19 @@
 package dev.slipway.kubernetes.internal.step.difference;
 
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
-import dev.slipway.kubernetes.internal.change.detail.Statement;
-import dev.slipway.kubernetes.internal.render.image.LiveSettings;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.step.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import dev.slipway.kubernetes.internal.call.pods.StoppedContainer;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.state.RestartRequest;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.state.StateValues;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.change.detail.Statement;
+import dev.slipway.kubernetes.internal.render.image.LiveSettings;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
+import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.step.planning.VolumeSpread;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

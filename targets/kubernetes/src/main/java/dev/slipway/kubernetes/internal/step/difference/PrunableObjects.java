@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step.difference;
 
-import dev.slipway.kubernetes.internal.step.apply.UnusedVolumes;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
+import dev.slipway.kubernetes.internal.step.apply.UnusedVolumes;
+import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step.listener;
 
-import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
+import dev.slipway.core.internal.plan.LiveListeners;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;

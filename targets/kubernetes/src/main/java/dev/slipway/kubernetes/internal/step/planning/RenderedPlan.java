@@ -2,10 +2,10 @@ package dev.slipway.kubernetes.internal.step.planning;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.state.ClusterState;
 import dev.slipway.kubernetes.internal.call.state.StateCodec;
+import dev.slipway.kubernetes.internal.render.ManifestRenderer;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;

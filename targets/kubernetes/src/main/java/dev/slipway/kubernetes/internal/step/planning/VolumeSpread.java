@@ -2,12 +2,12 @@ package dev.slipway.kubernetes.internal.step.planning;
 
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.render.image.PatchRecord;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.observe.FactsReader;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
+import dev.slipway.kubernetes.internal.render.image.PatchRecord;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;

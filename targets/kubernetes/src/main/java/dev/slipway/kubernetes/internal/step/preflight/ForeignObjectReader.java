@@ -1,15 +1,15 @@
 package dev.slipway.kubernetes.internal.step.preflight;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.step.apply.VolumeExpansion;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.render.image.DataGuard;
-import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.observe.FactsReader;
-import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.PagedList;
+import dev.slipway.kubernetes.internal.render.image.DataGuard;
+import dev.slipway.kubernetes.internal.render.label.InternalLabels;
+import dev.slipway.kubernetes.internal.step.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -10,9 +10,9 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.step.difference.Scaling;
-import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 

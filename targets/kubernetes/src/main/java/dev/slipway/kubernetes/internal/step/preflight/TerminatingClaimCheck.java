@@ -1,15 +1,15 @@
 package dev.slipway.kubernetes.internal.step.preflight;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.step.difference.Difference;
-import dev.slipway.kubernetes.internal.step.planning.DeploymentPlanner;
-import dev.slipway.kubernetes.internal.step.planning.DesiredState;
-import dev.slipway.kubernetes.internal.step.planning.Stage;
 import dev.slipway.kubernetes.internal.call.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.call.session.PodNames;
 import dev.slipway.kubernetes.internal.call.write.EndedPods;
 import dev.slipway.kubernetes.internal.call.write.TerminatingClaim;
+import dev.slipway.kubernetes.internal.step.difference.Difference;
+import dev.slipway.kubernetes.internal.step.planning.DeploymentPlanner;
+import dev.slipway.kubernetes.internal.step.planning.DesiredState;
+import dev.slipway.kubernetes.internal.step.planning.Stage;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

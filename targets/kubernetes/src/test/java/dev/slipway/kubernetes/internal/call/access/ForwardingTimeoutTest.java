@@ -3,10 +3,9 @@ package dev.slipway.kubernetes.internal.call.access;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.admin.ClusterAdmin;
-import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.probe.Access;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.testing.Until;

@@ -11,8 +11,8 @@ import static dev.slipway.kubernetes.internal.step.difference.TestClusters.zooke
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.step.apply.UnusedVolumes;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.step.apply.UnusedVolumes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

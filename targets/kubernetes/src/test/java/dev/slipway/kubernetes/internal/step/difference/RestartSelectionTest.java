@@ -14,13 +14,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.state.RestartRequest;
 import dev.slipway.kubernetes.internal.call.state.StateCodec;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.state.StateValues;
 import dev.slipway.kubernetes.internal.call.state.StoredApproval;
+import dev.slipway.kubernetes.internal.change.detail.ChangeReason;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Volume;

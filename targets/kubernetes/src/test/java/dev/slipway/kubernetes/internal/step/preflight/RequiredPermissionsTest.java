@@ -9,14 +9,14 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Progress;
-import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
-import dev.slipway.kubernetes.internal.step.planning.DeploymentPlanner;
-import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import dev.slipway.kubernetes.internal.call.session.RbacPermission;
 import dev.slipway.kubernetes.internal.call.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.session.TargetOptions;
+import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
+import dev.slipway.kubernetes.internal.step.planning.DeploymentPlanner;
+import dev.slipway.kubernetes.internal.step.planning.RenderedPlan;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -89,7 +89,8 @@ class RequiredPermissionsTest {
         RequestExecutor requests = new RequestExecutor()) {
       TargetContext context = context(limited, spec("forwarding"), progress -> {});
       RenderedPlan rendered = new DeploymentPlanner(spec("forwarding"), context).next().rendered();
-      Set<RbacPermission> permissions = RequiredPermissions.of(rendered, Set.of(), context.version());
+      Set<RbacPermission> permissions =
+          RequiredPermissions.of(rendered, Set.of(), context.version());
 
       assertThatThrownBy(
               () -> new RequiredPermissions(limited, requests).check("forwarding", permissions))

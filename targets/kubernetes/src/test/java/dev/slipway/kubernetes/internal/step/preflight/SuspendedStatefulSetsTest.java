@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.step.difference.TestClusters;
 import dev.slipway.kubernetes.internal.call.state.StateField;
+import dev.slipway.kubernetes.internal.step.difference.TestClusters;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Function;

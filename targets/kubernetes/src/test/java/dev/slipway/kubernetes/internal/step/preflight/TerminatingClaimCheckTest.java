@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
 import dev.slipway.kubernetes.internal.step.difference.TestClusters;
 import dev.slipway.kubernetes.internal.step.planning.DesiredState;
 import dev.slipway.kubernetes.internal.step.planning.Stage;
-import dev.slipway.kubernetes.internal.call.state.StateField;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
