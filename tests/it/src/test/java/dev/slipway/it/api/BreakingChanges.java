@@ -138,6 +138,8 @@ final class BreakingChanges {
         // An element of an annotation that accepts the raw type accepts more classes.
         member.replaceFirst("(Class<\\? extends [\\w.]+)<\\?>>", "$1>"),
         member.replaceFirst("\\babstract ", "default "),
+        // A class inherits the method from an interface.
+        member.replaceFirst("^public (?!static )", "public default "),
         member.replaceFirst("\\b(abstract|final) ", ""));
   }
 

@@ -154,7 +154,7 @@ final class Rules {
           BASE + "core.internal.advice.Spelling.CURRENT",
           BASE + "core.internal.configuration.RunSettings.WARNINGS",
           BASE + "core.internal.mapper.SpecJsonCodec.LAST",
-          BASE + "embedded.internal.bundle.Checksum.KNOWN",
+          BASE + "embedded.internal.bundle.QuickChecksum.KNOWN",
           BASE + "embedded.internal.port.FileLockPortHolder.HELD_HERE",
           BASE + "embedded.internal.folder.ClusterDirectory.IN_USE_HERE",
           BASE + "embedded.internal.warm.WarmServerFiles.LAUNCHING_HERE",
