@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -171,7 +172,7 @@ class WaitsTest {
   }
 
   private static List<String> lagging(Deployment kafka) {
-    return RecordSummary.of(kafka, Instant.now(), "").groups();
+    return RecordSummary.of(kafka, Instant.now(), "", Set.of(), false).groups();
   }
 
   private static ConditionFactory soon() {
