@@ -79,17 +79,6 @@ public interface Access {
    * @throws IOException if an address is missing or can't be determined; the message has the reason
    */
   default List<Endpoint> exposedPortAddresses(EntrancePlan exposedPort) throws IOException {
-    return entrance(exposedPort);
-  }
-
-  /**
-   * Returns the addresses of an exposed port, unless {@link #exposedPortAddresses} is overridden.
-   *
-   * @deprecated override and call {@link #exposedPortAddresses}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Implementations override it.
-  default List<Endpoint> entrance(EntrancePlan exposedPort) throws IOException {
     return List.of();
   }
 
