@@ -96,6 +96,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -132,6 +136,7 @@
             <configuration>
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- The compiler needs them, but the bytecode does not refer to them. -->
+                <dependency>org.apiguardian:apiguardian-api</dependency>
                 <dependency>org.apache.kafka:kafka-raft</dependency>
                 <dependency>org.apache.kafka:kafka-server</dependency>
               </ignoredUnusedDeclaredDependencies>
