@@ -38,6 +38,7 @@ class PortableTestsTest {
           "Shell.java",
           "WarmServerRuns.java",
           // These classes work on all systems.
+          "ApplicationReportTest.java",
           "Browser.java",
           "PortableTestsTest.java",
           "StoppedNodesClusterTest.java");
