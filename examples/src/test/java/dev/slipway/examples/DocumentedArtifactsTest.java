@@ -49,7 +49,7 @@ class DocumentedArtifactsTest {
     List<String> types = new ArrayList<>();
     for (MatchResult row :
         Pattern.compile("\\| `(\\S+)` \\| `(dev\\S+)` \\| `(\\S+)` \\|")
-            .matcher(Files.readString(docs.resolve("concepts.md")))
+            .matcher(Files.readString(docs.resolve("java-api.md")))
             .results()
             .toList()) {
       String type = row.group(2) + "." + row.group(1);

@@ -1,5 +1,6 @@
 package dev.slipway.it.parts;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -113,6 +114,24 @@ class PartsTest {
         .extracting(module -> module.getFileName().toString())
         .as("Modules that have no test in 'mvn verify'")
         .containsExactly("quickstart");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"plain, For each change", "release, Before a release", "named, On request"})
+  void tellsUsersWhenEachPartRuns(String run, String heading) throws IOException {
+    assertThat(
+            Files.readAllLines(ROOT.resolve("docs/what-is-tested.md")).stream()
+                .dropWhile(line -> !line.equals("## " + heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
+                .filter(line -> line.startsWith("| `"))
+                .map(line -> line.split("`", -1)[1]))
+        .as("The parts below '%s' in docs/what-is-tested.md", heading)
+        .containsExactlyElementsOf(
+            parts.stream()
+                .filter(part -> part.runs().get(0).equals(run))
+                .map(Part::name)
+                .toList());
   }
 
   @Test

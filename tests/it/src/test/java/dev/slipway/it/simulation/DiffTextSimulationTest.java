@@ -156,9 +156,6 @@ class DiffTextSimulationTest {
     assertThat(Path.of("../../docs/tutorial-kubernetes.md"))
         .content(StandardCharsets.UTF_8)
         .contains("```text\n" + text + "```");
-    assertThat(Path.of("../../README.md"))
-        .content(StandardCharsets.UTF_8)
-        .contains(text.substring(0, text.indexOf("\nKafka\n")));
   }
 
   @Test

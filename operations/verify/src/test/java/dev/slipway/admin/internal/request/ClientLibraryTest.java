@@ -27,7 +27,7 @@ class ClientLibraryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/junit5.md"})
+  @ValueSource(strings = {"docs/supported-versions.md", "docs/junit5.md"})
   void documentsMinimumVersion(String guide) {
     assertThat(Path.of("../..", guide))
         .content()
