@@ -6,7 +6,7 @@
   <artifactId>kafka-version</artifactId>
   <version>1</version>
 
-  <description>A user who runs tests against another version of Kafka, with the profile of docs/embedded.md.</description>
+  <description>A user who runs tests against another version of Kafka, with the profile of docs/embedded-versions.md.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

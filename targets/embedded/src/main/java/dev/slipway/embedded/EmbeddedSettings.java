@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 /**
  * Default settings for short-lived clusters on one machine. Settings of the user have precedence.
- * {@code docs/embedded.md} lists the defaults.
+ * {@code docs/embedded-defaults.md} lists the defaults.
  */
 final class EmbeddedSettings {
   private EmbeddedSettings() {}

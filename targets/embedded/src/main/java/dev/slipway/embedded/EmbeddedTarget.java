@@ -58,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All nodes can be reached from this machine only. Options for Kubernetes, such as images,
  * volumes or meshes, are refused, unless they are {@linkplain #ignoring ignored}. {@code
- * docs/embedded.md} describes the files, the memory and the limits on Windows.
+ * docs/embedded.md} describes the files and the memory, and {@code docs/embedded-windows.md} the
+ * limits on Windows.
  */
 public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   /** The time that a reused cluster waits for the next run if no other is set. */

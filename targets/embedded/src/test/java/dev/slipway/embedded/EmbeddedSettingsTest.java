@@ -18,7 +18,7 @@ class EmbeddedSettingsTest {
   @Test
   void matchesDocumentedTable() throws IOException {
     Map<String, String> documented = new TreeMap<>();
-    Matcher row = ROW.matcher(Files.readString(Path.of("../../docs/embedded.md")));
+    Matcher row = ROW.matcher(Files.readString(Path.of("../../docs/embedded-defaults.md")));
     while (row.find()) {
       documented.put(row.group(1), row.group(2));
     }

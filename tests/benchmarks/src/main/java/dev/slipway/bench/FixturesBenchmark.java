@@ -21,12 +21,19 @@ public final class FixturesBenchmark {
         () -> new Pair(test(PLAIN), test("SecuredTest", "slipway-tls|bc(pkix|prov|util)-jdk18on")));
     table.again(
         "Connect",
-        () -> new Pair(test(PLAIN), service("ConnectTest", "slipway-connect(-server)?")));
+        () ->
+            new Pair(
+                test(PLAIN),
+                service("connect-tests.md", "ConnectTest", "slipway-connect(-server)?")));
     table.again(
         "schema registry",
         () ->
             new Pair(
-                test(PLAIN), service("RegistryTest", "slipway-schema-registry(-server)?|avro")));
+                test(PLAIN),
+                service(
+                    "schema-registry.md",
+                    "RegistryTest",
+                    "slipway-schema-registry(-server)?|avro")));
     table.again("twin of 2,000 topics", () -> new Pair(test("BareTwinTest"), test("TwinTest")));
     table.again(
         "TestTopic in each of 50 tests",
@@ -40,11 +47,11 @@ public final class FixturesBenchmark {
     return TestProject.with("junit").slipway(artifacts).files("fixtures", name).compile(name);
   }
 
-  private static List<String> service(String name, String artifacts)
+  private static List<String> service(String page, String name, String artifacts)
       throws IOException, InterruptedException {
     return TestProject.with("junit")
         .slipway(artifacts)
-        .documented("docs/services.md", name)
+        .documented("docs/" + page, name)
         .compile(name);
   }
 }

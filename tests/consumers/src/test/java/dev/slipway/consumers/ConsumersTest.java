@@ -43,7 +43,7 @@ class ConsumersTest {
   @Tag("thorough")
   void runsOtherVersionOfKafka() throws Exception {
     ConsumerProject project = new ConsumerProject("kafka-version");
-    String manual = Files.readString(Path.of("../../docs/embedded.md"));
+    String manual = Files.readString(Path.of("../../docs/embedded-versions.md"));
 
     assertThat(Files.readString(project.folder().resolve("pom.xml")))
         .containsIgnoringWhitespaces(
@@ -171,7 +171,7 @@ class ConsumersTest {
 
   @Test
   void buildsConnectorAsManualSays() throws Exception {
-    String page = Files.readString(Path.of("../../docs/services.md"));
+    String page = Files.readString(Path.of("../../docs/connect-tests.md"));
 
     assertThat(Files.readString(Path.of("projects/connect/pom.xml")))
         .containsIgnoringWhitespaces(

@@ -15,8 +15,10 @@ class TutorialsTest {
     ManualProject shop = new ManualProject(new ConsumerProject("tutorial-test"), Map.of());
     assertThat(shop.follow("tutorial-test.md")).isEqualTo(2);
 
+    shop.follow("json-and-avro.md");
     shop.follow("recipes.md");
-    shop.follow("services.md");
+    shop.follow("connect-tests.md");
+    shop.follow("schema-registry.md");
 
     assertThat(shop.run("mvn test -Dtest=*Test,!CheckoutTest,!BrokerFailureTest"))
         .contains("Tests run: 10, Failures: 0, Errors: 0, Skipped: 0")

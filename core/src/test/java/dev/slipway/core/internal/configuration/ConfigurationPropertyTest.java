@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class ConfigurationPropertyTest {
-  private static final Path DOCUMENTATION = Path.of("../docs/settings.md");
+  private static final Path DOCUMENTATION = Path.of("../docs/test-settings.md");
 
   @Test
   void isDocumented() throws IOException {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * Tests in a browser that the page stays true and usable during faults. All tests share three
  * brokers, which the last one ends. {@code "-Dgolden.update"} rewrites the screenshot of {@code
- * docs/page.md}.
+ * docs/web-ui.md}.
  */
 @Tag("thorough")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -305,7 +305,7 @@ class PageFaultsTest {
     browser.await("overview", "cut off from clients", "cut: done", "orders: 2,900", "orders3,000");
     if (GoldenFolder.updates()) {
       Files.copy(
-          screenshot(1440), Path.of("../../docs/page.png"), StandardCopyOption.REPLACE_EXISTING);
+          screenshot(1440), Path.of("../../docs/web-ui.png"), StandardCopyOption.REPLACE_EXISTING);
     }
     browser.type("#node", "s");
     browser.await("source", "The whole log");

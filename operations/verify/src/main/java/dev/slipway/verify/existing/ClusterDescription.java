@@ -56,7 +56,7 @@ public final class ClusterDescription {
   /**
    * Returns the cluster as a specification: its version, broker settings, topics, users, ACLs and
    * quotas. Equal clusters give equal specifications. {@link #omissions()} lists what is left out,
-   * and {@code docs/existing-clusters.md} has the rules.
+   * and {@code docs/twins.md} has the rules.
    */
   public ClusterSpec spec() {
     return spec;

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * A small cluster for tests with the topics, portable settings, users, permissions and quotas of
  * another one. It has no records, and its own passwords and certificates. Objects are immutable.
  *
- * <p>{@link #omissions()} lists how it differs from its original, and {@code
- * docs/existing-clusters.md} has the rules.
+ * <p>{@link #omissions()} lists how it differs from its original, and {@code docs/twins.md} has the
+ * rules.
  */
 public final class Twin {
   private static final int BROKERS = 3;

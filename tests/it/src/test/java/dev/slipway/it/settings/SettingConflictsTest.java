@@ -92,7 +92,7 @@ class SettingConflictsTest {
       Map<String, String> kafka = new TreeMap<>();
       Map<String, String> zookeeper = new TreeMap<>();
       // A test of the embedded target compares this table with the code.
-      Matcher row = TABLE_ROW.matcher(Files.readString(Path.of("../../docs/embedded.md")));
+      Matcher row = TABLE_ROW.matcher(Files.readString(Path.of("../../docs/embedded-defaults.md")));
       while (row.find()) {
         boolean ofBroker = SettingsCatalog.kafkaBroker().find(row.group(1)).isPresent();
         (ofBroker ? kafka : zookeeper).put(row.group(1), row.group(2));
