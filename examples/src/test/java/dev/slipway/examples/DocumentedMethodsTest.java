@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.ResourcesSpec;
+import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
@@ -29,18 +31,22 @@ class DocumentedMethodsTest {
   /** A call in a code span of a table, such as {@code `topic("payments")`}. */
   private static final Pattern CALL = Pattern.compile("\\b(\\w+)\\(");
 
-  private static final String SPECIFICATION = "specification.md";
+  private static final String NODES = "node-options.md";
+  private static final String PODS = "pod-options.md";
+  private static final String LAYOUT = "layout.md";
 
   static Stream<Arguments> tables() {
     return Stream.of(
-        Arguments.of(Sentence.class, SPECIFICATION, "## Cluster"),
-        Arguments.of(ZooKeeperSpec.Builder.class, SPECIFICATION, "## Nodes"),
-        Arguments.of(KraftSpec.Builder.class, SPECIFICATION, "## Nodes"),
-        Arguments.of(KafkaSpec.Builder.class, SPECIFICATION, "## Nodes"),
-        Arguments.of(TopicSpec.Builder.class, SPECIFICATION, "## Nodes"),
-        Arguments.of(ResourcesSpec.Builder.class, SPECIFICATION, "## Nodes"),
-        Arguments.of(PlacementSpec.Builder.class, SPECIFICATION, "### Placement"),
-        Arguments.of(PodSpec.Builder.class, SPECIFICATION, "### Pods"),
+        Arguments.of(Sentence.class, "specification.md", "## Cluster"),
+        Arguments.of(LayoutSpec.Builder.class, LAYOUT, "## Names, folders and ports"),
+        Arguments.of(SaslSpec.Builder.class, LAYOUT, "## Existing SASL users"),
+        Arguments.of(ZooKeeperSpec.Builder.class, NODES, "## Nodes"),
+        Arguments.of(KraftSpec.Builder.class, NODES, "## Nodes"),
+        Arguments.of(KafkaSpec.Builder.class, NODES, "## Nodes"),
+        Arguments.of(TopicSpec.Builder.class, NODES, "## Topics"),
+        Arguments.of(ResourcesSpec.Builder.class, NODES, "## Nodes"),
+        Arguments.of(PlacementSpec.Builder.class, PODS, "## Placement"),
+        Arguments.of(PodSpec.Builder.class, PODS, "## Pods"),
         Arguments.of(UserSpec.Builder.class, "security.md", "## Users and permissions"));
   }
 

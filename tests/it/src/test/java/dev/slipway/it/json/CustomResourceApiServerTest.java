@@ -44,7 +44,8 @@ class CustomResourceApiServerTest {
             .client()
             .resource(
                 FABRIC8.unmarshal(
-                    inManual("yaml", "CustomResourceDefinition"), CustomResourceDefinition.class));
+                    inManual("custom-resource.md", "yaml", "CustomResourceDefinition"),
+                    CustomResourceDefinition.class));
     definition.create();
     definition.waitUntilCondition(
         stored ->

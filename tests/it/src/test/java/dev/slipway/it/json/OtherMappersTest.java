@@ -107,7 +107,8 @@ class OtherMappersTest {
   void readsTwinFromYamlFile(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("orders.yaml"), SpecDocuments.inManual("yaml", SpecJson.API_VERSION));
+            folder.resolve("orders.yaml"),
+            SpecDocuments.inManual("specification-yaml.md", "yaml", SpecJson.API_VERSION));
 
     assertThat(Twin.of(file).spec().kafka().topics())
         .map(TopicSpec::name)

@@ -17,7 +17,7 @@ final class PropertyReference {
 
       <!-- Generated from the JSON Schema by YamlManualTest. To change a text, change the javadoc of its option. -->
 
-      A [document](specification.md#yaml) has `apiVersion: slipway.dev/v1`, and a [ClusterSpec](#clusterspec) as its `spec`. Sizes are written like `20Gi`, CPU like `500m`, and durations like `60s`, `1h30m` or `7d`.
+      This page lists every property of a [specification in YAML or JSON](specification-yaml.md). A file has `apiVersion: slipway.dev/v1`, and a [ClusterSpec](#clusterspec) as its `spec`. Write [sizes, CPU and durations](specification-yaml.md#sizes-cpu-and-durations) with their units, as in `20Gi`, `500m` and `1h30m`. [Specification](specification.md) leads to examples, and to the Java method of each common property.
       """;
 
   private final JsonNode definitions;

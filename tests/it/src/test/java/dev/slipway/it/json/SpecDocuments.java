@@ -86,10 +86,10 @@ final class SpecDocuments {
         """);
   }
 
-  /** Returns the block of the manual that has a language and contains a text. */
-  static String inManual(String language, String part) {
+  /** Returns the first block of a page of the manual that has a language and contains a text. */
+  static String inManual(String page, String language, String part) {
     return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-        .matcher(text(ROOT.resolve("docs/specification.md")))
+        .matcher(text(ROOT.resolve("docs").resolve(page)))
         .results()
         .map(block -> block.group(1))
         .filter(block -> block.contains(part))

@@ -84,8 +84,8 @@ class SpecSchemaTest {
 
   @Test
   void acceptsExamplesOfManual() {
-    String yaml = inManual("yaml", SpecJson.API_VERSION);
-    String json = inManual("json", SpecJson.API_VERSION);
+    String yaml = inManual("specification-yaml.md", "yaml", SpecJson.API_VERSION);
+    String json = inManual("specification-yaml.md", "json", SpecJson.API_VERSION);
 
     assertThat(SCHEMA.validate(tree(yaml))).isEmpty();
     assertThat(SCHEMA.validate(tree(json).put("$schema", "cluster-spec.schema.json"))).isEmpty();
@@ -107,7 +107,7 @@ class SpecSchemaTest {
           kafka: {brokers: 3, resources: {heap: 2GB}}            | $.spec.kafka.resources.heap
           """)
   void acceptsPlugInsAndReportsEachMistakeOnce(String property, @Nullable String place) {
-    ObjectNode document = tree(inManual("json", SpecJson.API_VERSION));
+    ObjectNode document = tree(inManual("specification-yaml.md", "json", SpecJson.API_VERSION));
     document.withObjectProperty("spec").setAll(tree(property));
 
     assertThat(SCHEMA.validate(document))
