@@ -48,7 +48,8 @@ public interface UpdatableTarget {
    * and users that the function doesn't change stay as they are, with any changes by hand.
    *
    * <p>An accepted risk covers only the difference that the function makes. {@code
-   * docs/in-a-service.md} has the rules for risks and repeated calls.
+   * docs/update-topics-and-users.md} has the rules for risks, and {@code docs/retries.md} those for
+   * repeated calls.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
