@@ -6,7 +6,7 @@
   <artifactId>strimzi</artifactId>
   <version>1</version>
 
-  <description>The dependencies of docs/strimzi.md, for files.</description>
+  <description>The dependencies of docs/strimzi-import.md, for files.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

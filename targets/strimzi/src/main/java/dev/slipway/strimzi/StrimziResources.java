@@ -62,7 +62,8 @@ public final class StrimziResources {
    * If they have topics or users, they are listed as omissions. For topics and users without a
    * {@code Kafka} resource, a default cluster is assumed.
    *
-   * <p>{@code docs/strimzi.md} has the rules for kustomizations and folders, and the size limits.
+   * <p>{@code docs/strimzi-import.md} has the rules for kustomizations and folders, and the size
+   * limits.
    *
    * @throws IllegalArgumentException with file and line, if a file isn't YAML or the resources
    *     describe no single cluster; with the command, if Kustomize or Helm has to render them
