@@ -12,7 +12,7 @@
   <artifactId>slipway-benchmarks</artifactId>
 
   <name>Slipway Benchmarks</name>
-  <description>The measurements of docs/performance.md. Not published.</description>
+  <description>The benchmarks that docs/performance.md describes. Not published.</description>
 
   <properties>
     <automatic.module.name>dev.slipway.bench</automatic.module.name>
