@@ -15,7 +15,7 @@ class DeploymentStepsTest {
 
   @Test
   void areDocumentedInOrder() throws IOException {
-    String page = Files.readString(Path.of("../../docs/architecture.md"));
+    String page = Files.readString(Path.of("../../docs/steps-of-a-change.md"));
 
     List<String> documented = ROW.matcher(page).results().map(row -> row.group(1)).toList();
 
