@@ -51,8 +51,7 @@ class ExecutableJarTest {
   }
 
   private void writeSpecification(String rest) throws IOException {
-    Files.writeString(
-        folder.resolve("orders.yaml"), Shell.blocks("command.md", "yaml").get(0) + rest);
+    Files.writeString(folder.resolve("orders.yaml"), Shell.blocks("cli.md", "yaml").get(0) + rest);
   }
 
   @Test

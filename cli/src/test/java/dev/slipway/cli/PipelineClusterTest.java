@@ -57,9 +57,11 @@ class PipelineClusterTest {
   @Test
   void deploysReviewsAndMaintainsCluster() throws Exception {
     Shell admin = new Shell(folder, Map.of("KUBECONFIG", TestCluster.kubeconfig().toString()));
-    Files.writeString(folder.resolve("orders.yaml"), Shell.blocks("command.md", "yaml").get(0));
+    Files.writeString(folder.resolve("orders.yaml"), Shell.blocks("cli.md", "yaml").get(0));
     Files.createSymbolicLink(folder.resolve("docs"), Shell.ROOT.resolve("docs"));
-    admin.run(Shell.blocks("command.md", "sh").get(1)).assertCode(0);
+    admin.run(Shell.blocks("cli.md", "sh").get(2)).assertCode(0);
+    assertThat(admin.run(Shell.blocks("cli.md", "sh").get(3)).assertCode(0).out())
+        .contains(Shell.blocks("cli.md", "text").get(1).replace("…\n", ""));
     admin.run(Shell.blocks("pipeline.md", "sh").get(0)).assertCode(0);
 
     mergePullRequest();

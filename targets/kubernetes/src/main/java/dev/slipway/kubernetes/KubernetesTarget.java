@@ -308,7 +308,7 @@ public final class KubernetesTarget
    *
    * <p>The specification replaces the stored one. If several callers change parts of it, use {@link
    * #update}. Changes by hand are undone, unless that would delete records or remove a DENY ACL.
-   * {@code docs/operations.md} describes each kind of change.
+   * {@code docs/changes.md} lists each kind of change.
    *
    * @throws InvalidPlanException if the specification can't be planned, or names ports of this
    *     machine that are in use; nothing was changed
