@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.plan.ClusterPlan;
@@ -29,7 +30,7 @@ class ModelBackup implements BackupStore {
     return store;
   }
 
-  static void write(Simulation simulation, BackupStore store) {
+  static BackupReport write(Simulation simulation, BackupStore store) {
     ClusterPlan plan;
     try (KubernetesDeployment cluster =
         new Caller(simulation).target.attach(Layout.CLUSTER, simulation.namespace)) {
@@ -39,7 +40,8 @@ class ModelBackup implements BackupStore {
         new ModelClients(
             simulation.kafka,
             (name, writes, request) -> request.apply(ModelAdmin.Outcome.RESPONSE));
-    simulation.read(() -> BackupProvider.load().backup(plan, clients.asSettings()).to(store));
+    return simulation.read(
+        () -> BackupProvider.load().backup(plan, clients.asSettings()).to(store));
   }
 
   @Override
