@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render.image;
 
+import dev.slipway.core.internal.classfile.ConstantPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -37,7 +38,7 @@ final class AgentClasses {
   private static List<String> referencesInPackage(String name) throws IOException {
     String folder = name.substring(0, name.lastIndexOf('.') + 1).replace('.', '/');
     return Pattern.compile(folder + "[\\w$]+")
-        .matcher(String.join(" ", ConstantPool.texts(read(name))))
+        .matcher(String.join(" ", ConstantPool.of(read(name)).texts()))
         .results()
         .map(reference -> reference.group().replace('/', '.'))
         .toList();

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render.image;
 
+import dev.slipway.core.internal.classfile.ConstantPool;
 import dev.slipway.core.internal.text.ClassNames;
 import java.io.IOException;
 
