@@ -1,6 +1,7 @@
 package dev.slipway.dsl;
 
 import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -8,7 +9,6 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MetadataQuorum;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
@@ -71,7 +71,7 @@ final class DefaultClusterStage implements VariedSentence {
   @Override
   public VariedSentence kraft(Consumer<? super KraftSpec.Builder> described) {
     KraftSpec.Builder varied =
-        MigrationSpec.controllersOf(spec).map(KraftSpec::toBuilder).orElseGet(KraftSpec::builder);
+        Migrations.controllersOf(spec).map(KraftSpec::toBuilder).orElseGet(KraftSpec::builder);
     described.accept(varied);
     KraftSpec kraft = varied.build();
     DefaultClusterStage next = with(Call.once("quorum", kraft, builder -> builder.quorum(kraft)));

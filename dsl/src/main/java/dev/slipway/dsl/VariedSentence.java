@@ -1,10 +1,10 @@
 package dev.slipway.dsl;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ public interface VariedSentence extends MeshlessSentence {
    */
   default VariedSentence kraft(int controllers) {
     ClusterSpec spec = build();
-    if (MigrationSpec.controllersOf(spec).isPresent()) {
+    if (Migrations.controllersOf(spec).isPresent()) {
       return kraft(kraft -> kraft.controllers(controllers));
     }
     NodeSpec former = spec.quorum() instanceof NodeSpec nodes ? nodes : spec.kafka();

@@ -1,6 +1,5 @@
 package dev.slipway.core.facts;
 
-import dev.slipway.core.model.KafkaSpec;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,23 +14,10 @@ import java.util.regex.Pattern;
  * @see <a href="https://kafka.apache.org/39/documentation.html#upgrade">Kafka: upgrading</a>
  */
 public record BrokerProtocol(int major, int minor) implements Comparable<BrokerProtocol> {
-  /**
-   * The name of the setting that keeps brokers at an older protocol version, if the metadata is in
-   * ZooKeeper.
-   */
-  public static final String SETTING = "inter.broker.protocol.version";
 
   private static final Pattern FORM = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\b.*");
   private static final Comparator<BrokerProtocol> ORDER =
       Comparator.comparingInt(BrokerProtocol::major).thenComparingInt(BrokerProtocol::minor);
-
-  /**
-   * Returns the protocol version that is configured for the brokers, or else that of their Kafka
-   * version. It is empty if the version can't be parsed.
-   */
-  public static Optional<BrokerProtocol> of(KafkaSpec kafka) {
-    return of(kafka.settings().getOrDefault(SETTING, kafka.version()));
-  }
 
   /**
    * Returns the protocol version of a Kafka version such as {@code 3.9} or {@code 3.9.2}. It is
@@ -50,7 +36,7 @@ public record BrokerProtocol(int major, int minor) implements Comparable<BrokerP
     return ORDER.compare(this, other);
   }
 
-  /** Returns the version in the format of {@link #SETTING}. */
+  /** Returns the version in the format of {@code inter.broker.protocol.version}. */
   @Override
   public String toString() {
     return major + "." + minor;

@@ -3,46 +3,35 @@ package dev.slipway.core.facts;
 /** An optional feature of a specification that some targets don't support. */
 public enum Feature {
   /** A service mesh for the traffic of the cluster. */
-  MESH("a mesh"),
+  MESH,
   /** A choice of namespaces. */
-  NAMESPACES("namespaces"),
+  NAMESPACES,
   /** A list of the service accounts that may connect to the brokers. */
-  CLIENTS("client identities"),
+  CLIENTS,
   /** A choice of ports for the listeners inside the cluster. */
-  PORTS("listener ports, since each node needs its own"),
+  PORTS,
   /** A choice of container images. */
-  IMAGES("container images"),
+  IMAGES,
   /** A choice of the JVM's heap size. */
-  HEAP("heap sizes"),
+  HEAP,
   /** A choice of memory and processors. */
-  RESOURCES("memory and CPU resources"),
+  RESOURCES,
   /** Data on persistent volumes. */
-  VOLUMES("volumes"),
+  VOLUMES,
   /** Rules for scheduling pods on Kubernetes nodes. */
-  PLACEMENT("placement on Kubernetes nodes"),
+  PLACEMENT,
   /** Additional labels, annotations, environment variables and pull secrets. */
-  METADATA("labels, annotations, environment variables and pull secrets"),
+  METADATA,
   /** Monitoring of the cluster. */
-  MONITORING("metrics, since nodes may share a JVM"),
+  MONITORING,
   /** Encrypted listeners, and users with permissions. */
-  SECURITY("TLS and permissions of users"),
+  SECURITY,
   /** The use of existing ZooKeeper servers. */
-  EXISTING_ZOOKEEPER("an existing ZooKeeper"),
+  EXISTING_ZOOKEEPER,
   /** A layout with more than the first id. */
-  LAYOUT("names, folders, users, ports and labels of pods"),
+  LAYOUT,
   /** Listeners with SASL whose passwords are in an existing Secret. */
-  SASL("passwords from a Secret"),
+  SASL,
   /** NetworkPolicies for the pods. */
-  NETWORK_POLICIES("NetworkPolicies");
-
-  private final String words;
-
-  Feature(String words) {
-    this.words = words;
-  }
-
-  /** Returns the name of the feature for messages. */
-  public String words() {
-    return words;
-  }
+  NETWORK_POLICIES
 }

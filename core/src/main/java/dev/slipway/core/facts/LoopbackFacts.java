@@ -3,10 +3,10 @@ package dev.slipway.core.facts;
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.builder.SpecStyle;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ public abstract non-sealed class LoopbackFacts implements TargetFacts {
   public static int portsNeeded(ClusterSpec spec) {
     ListenerNeeds needs = ListenerNeeds.of(spec);
     return ofQuorum(spec, needs)
-        + MigrationSpec.controllersOf(spec)
+        + Migrations.controllersOf(spec)
             .map(kraft -> Math.min(KraftSpec.MOST_CONTROLLERS, kraft.controllers()))
             .orElse(0)
         + needs.brokers() * (PORTS_OF_A_BROKER + needs.chosenPorts());

@@ -1,7 +1,5 @@
 package dev.slipway.core.facts;
 
-import dev.slipway.core.model.Toleration;
-
 /**
  * A taint of a Kubernetes node, which keeps pods without a matching toleration away.
  *
@@ -12,11 +10,4 @@ import dev.slipway.core.model.Toleration;
  *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/">Kubernetes:
  *     taints and tolerations</a>
  */
-public record MachineTaint(String key, String value, String effect) {
-  /** Returns whether the given toleration matches this taint. */
-  boolean isToleratedBy(Toleration toleration) {
-    return toleration.key().equals(key)
-        && toleration.value().map(value::equals).orElse(true)
-        && toleration.effect().map(effect::equals).orElse(true);
-  }
-}
+public record MachineTaint(String key, String value, String effect) {}

@@ -7,14 +7,9 @@ package dev.slipway.core.facts;
  * @param last the last port, included
  */
 public record PortRange(int first, int last) {
-  /** The default range of NodePorts in Kubernetes. */
-  public static final PortRange NODE_PORTS = new PortRange(30_000, 32_767);
 
   /** The range of all ports. */
   public static final PortRange ALL = new PortRange(1, 65_535);
-
-  /** The range of ports that processes can use without special privileges. */
-  public static final PortRange UNPRIVILEGED = new PortRange(1_024, 65_535);
 
   /** Rejects an empty range. */
   public PortRange {

@@ -17,7 +17,7 @@ final class HiddenSecrets {
     for (int patch = 0; patch < patches.size(); patch++) {
       List<PatchOperation> operations = patches.get(patch).operations();
       for (int i = 0; i < operations.size(); i++) {
-        if (operations.get(i).mayHaveSecret()) {
+        if (mayHaveSecret(operations.get(i))) {
           ((ObjectNode) spec.path("patches").path(patch).path("operations").path(i))
               .put("value", Secrets.MASK);
         }
@@ -40,5 +40,12 @@ final class HiddenSecrets {
     map.properties().stream()
         .filter(entry -> isSecret.test(entry.getKey()))
         .forEach(entry -> entry.setValue(TextNode.valueOf(Secrets.MASK)));
+  }
+
+  private static boolean mayHaveSecret(PatchOperation operation) {
+    return operation
+        .value()
+        .filter(value -> Secrets.mayBeInPatch(operation.path(), value))
+        .isPresent();
   }
 }

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Values of JSON as texts, numbers, booleans, lists and maps of the JDK. */
@@ -47,15 +46,5 @@ final class JsonValues {
       }
     }
     return Double.valueOf(text);
-  }
-
-  /** Returns the keys of all maps in a value. */
-  static Stream<String> keys(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return Stream.concat(
-          map.keySet().stream().map(Object::toString),
-          map.values().stream().flatMap(JsonValues::keys));
-    }
-    return value instanceof List<?> list ? list.stream().flatMap(JsonValues::keys) : Stream.empty();
   }
 }

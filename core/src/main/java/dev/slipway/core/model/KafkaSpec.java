@@ -35,16 +35,6 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
    */
   public static final int MOST_BROKERS = 5_000;
 
-  /**
-   * Checks whether a version is 4.0 or later. Such brokers can't use ZooKeeper, and they have other
-   * settings and another logging configuration. A version that can't be parsed counts as 4.0 or
-   * later.
-   */
-  public static boolean isSinceFour(String version) {
-    boolean oneDigit = version.length() == 1 || version.indexOf('.') == 1;
-    return !oneDigit || version.charAt(0) < '0' || version.charAt(0) > '3';
-  }
-
   KafkaSpec() {}
 
   /** The number of brokers. */

@@ -1,7 +1,5 @@
 package dev.slipway.core.model;
 
-import java.util.Optional;
-
 /**
  * The state of a cluster that migrates from ZooKeeper to KRaft.
  *
@@ -36,19 +34,5 @@ public record MigrationSpec(KraftSpec controllers, Phase phase) {
      * stay if they may have metadata that ZooKeeper lacks.
      */
     CONTROLLER_REMOVAL
-  }
-
-  /** Returns the phase of a cluster; empty if it doesn't migrate. */
-  public static Optional<Phase> phaseOf(ClusterSpec spec) {
-    return spec.migration().map(MigrationSpec::phase);
-  }
-
-  /** Returns the dedicated controllers that a cluster runs, in a migration or as its quorum. */
-  public static Optional<KraftSpec> controllersOf(ClusterSpec spec) {
-    return spec.quorum() instanceof KraftSpec kraft
-        ? Optional.of(kraft)
-        : spec.migration()
-            .filter(migration -> migration.phase != Phase.CONTROLLER_REMOVAL)
-            .map(MigrationSpec::controllers);
   }
 }

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * An operation of a JSON Patch.
@@ -129,13 +128,9 @@ public record PatchOperation(
             + from.map(source -> " " + source + " to").orElse("")
             + " "
             + path
-            + value.map(present -> " = " + (mayHaveSecret() ? Secrets.MASK : present)).orElse(""));
-  }
-
-  /** Checks whether the value may be secret, since it has a variable, data or a secret name. */
-  public boolean mayHaveSecret() {
-    return value.stream()
-        .flatMap(present -> Stream.concat(Stream.of(path.split("/", -1)), JsonValues.keys(present)))
-        .anyMatch(name -> name.equals("env") || name.equals("data") || Secrets.isSecret(name));
+            + value
+                .map(present ->
+                    " = " + (Secrets.mayBeInPatch(path, present) ? Secrets.MASK : present))
+                .orElse(""));
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.core.plan;
 
+import dev.slipway.core.internal.machine.NodeAddressVariable;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -101,11 +102,6 @@ public sealed interface Advertised {
    * @param service the Service to which the port is assigned; empty if there is none
    */
   record OfMachine(OptionalInt port, Optional<String> service) implements Advertised {
-    /** The environment variable that contains the address of the broker's Kubernetes node. */
-    public static final String VARIABLE = "SLIPWAY_MACHINE";
-
-    /** The name of the configuration provider that reads environment variables. */
-    public static final String PROVIDER = "slipway";
 
     @Override
     public AddressSource source() {
@@ -120,7 +116,13 @@ public sealed interface Advertised {
     @Override
     public Optional<String> setting() {
       return port.isPresent()
-          ? Optional.of("${" + PROVIDER + ":" + VARIABLE + "}:" + port.getAsInt())
+          ? Optional.of(
+              "${"
+                  + NodeAddressVariable.PROVIDER
+                  + ":"
+                  + NodeAddressVariable.NAME
+                  + "}:"
+                  + port.getAsInt())
           : Optional.empty();
     }
 

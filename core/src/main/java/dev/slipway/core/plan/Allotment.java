@@ -19,11 +19,6 @@ public record Allotment(ExposureNeeds needs, List<Share> shares, Optional<Bootst
     shares = List.copyOf(shares);
   }
 
-  /** Creates an allocation without a bootstrap Service. */
-  public Allotment(ExposureNeeds needs, List<Share> shares) {
-    this(needs, shares, Optional.empty());
-  }
-
   /**
    * The allocation for one broker.
    *

@@ -311,20 +311,6 @@ public record ClusterPlan(
         .toList();
   }
 
-  /**
-   * Returns the namespaces of client applications in which DNS aliases for the brokers are created,
-   * each once. They are neither created nor deleted for the aliases, but may also contain nodes of
-   * the cluster.
-   */
-  public List<String> clientNamespaces() {
-    return listeners.stream()
-        .flatMap(listener -> listener.allotment().stream())
-        .flatMap(given -> given.needs().clientNamespace().stream())
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
   /** Returns the whole plan as readable text, with masked secrets. */
   public String describe() {
     return new PlanFormatter(this).toString();

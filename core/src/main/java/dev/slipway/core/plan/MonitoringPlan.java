@@ -26,12 +26,6 @@ public record MonitoringPlan(
     companions = List.copyOf(companions);
   }
 
-  /** Creates a plan without added rules. */
-  public MonitoringPlan(
-      List<MetricsTarget> targets, List<CompanionPlan> companions, boolean operated) {
-    this(targets, companions, operated, Optional.empty());
-  }
-
   /** Returns the monitoring workload with the given role, if there is one. */
   public Optional<CompanionPlan> companion(CompanionPlan.Role role) {
     return companions.stream().filter(workload -> workload.role() == role).findFirst();

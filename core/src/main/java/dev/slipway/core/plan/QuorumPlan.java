@@ -79,11 +79,6 @@ public sealed interface QuorumPlan {
     public boolean canChange() {
       return !members.isEmpty();
     }
-
-    /** Returns whether some controllers still have to join or leave the quorum. */
-    public boolean awaitsMembers() {
-      return canChange() && !members.equals(voters);
-    }
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.slipway.core.planning;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.layout.Racks;
+import dev.slipway.core.internal.machine.NodeAddressVariable;
 import dev.slipway.core.internal.version.KafkaDefect;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Advertised;
@@ -123,8 +124,8 @@ final class BrokerPlanner {
     if (endpoints.stream()
         .anyMatch(any -> any.advertised().source() == AddressSource.OWN_MACHINE)) {
       config.variables(
-          Advertised.OfMachine.PROVIDER,
-          Advertised.OfMachine.VARIABLE,
+          NodeAddressVariable.PROVIDER,
+          NodeAddressVariable.NAME,
           userSettings,
           "the address of its Kubernetes node");
     }

@@ -1,7 +1,5 @@
 package dev.slipway.core.probe;
 
-import dev.slipway.core.internal.plan.ListenerProtocol;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
@@ -9,7 +7,6 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.VoterPlan;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,16 +21,6 @@ public interface Access {
    * @param id the id of the ZooKeeper server
    */
   Optional<Endpoint> server(int id);
-
-  /**
-   * Returns the protocol of the controllers, with the credentials of Slipway. ZooKeeper uses TLS if
-   * this protocol does.
-   */
-  default ListenerSecurity controllerSecurity(ClusterPlan plan) {
-    return secured()
-        .map(secured -> secured.as(ListenerProtocol.MutualTls.ADMIN, plan.interBrokerListener()))
-        .orElseGet(plan.interBrokerListener()::security);
-  }
 
   /**
    * Returns the address of a KRaft controller; empty if it can't be reached. By default, this is
@@ -84,33 +71,6 @@ public interface Access {
 
   /** Returns the listeners that the caller can reach. */
   List<Door> doors();
-
-  /**
-   * Returns the access for checks of certificates and permissions; empty if the cluster isn't
-   * secured, which is the default.
-   */
-  default Optional<SecuredAccess> secured() {
-    return Optional.empty();
-  }
-
-  /**
-   * Connects in plaintext, from outside of the mesh, to every port that is reserved for members of
-   * the mesh, and returns the results. Called only if the plan has a mesh. By default nothing is
-   * attempted.
-   *
-   * @param limit the time limit for all attempts
-   */
-  default List<Plaintext> plaintext(Duration limit) {
-    return List.of();
-  }
-
-  /**
-   * Connects from a pod that isn't part of the cluster to ports that its NetworkPolicies forbid,
-   * and returns the result for each node. It is empty if the target can't do that.
-   */
-  default List<Plaintext> forbiddenPorts(Duration limit) {
-    return List.of();
-  }
 
   /**
    * A listener of all brokers, with the addresses at which the caller reaches it.

@@ -1,6 +1,5 @@
 package dev.slipway.core.probe;
 
-import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
 
@@ -20,42 +19,9 @@ public final class TimeLimit {
     return new TimeLimit(limit);
   }
 
-  /**
-   * Checks that a duration is positive, and returns it.
-   *
-   * @param what the name of the limit, for the message
-   * @throws IllegalArgumentException if the duration isn't positive
-   */
-  public static Duration positive(String what, Duration limit) {
-    if (limit.isZero() || limit.isNegative()) {
-      throw new IllegalArgumentException(
-          what + ": " + Quantities.duration(limit) + " (expected: positive)");
-    }
-    return limit;
-  }
-
-  /**
-   * Converts a duration to milliseconds for APIs with an {@code int} timeout, where zero means no
-   * timeout. The result is at least 1 and at most {@link Integer#MAX_VALUE} (24 days).
-   */
-  public static int millis(Duration duration) {
-    return Duration.ofMillis(Integer.MAX_VALUE).compareTo(duration) < 0
-        ? Integer.MAX_VALUE
-        : (int) Math.max(1, notNegative(duration).toMillis());
-  }
-
-  private static Duration notNegative(Duration duration) {
-    return duration.isNegative() ? Duration.ZERO : duration;
-  }
-
   /** Returns the duration with which the deadline was created. */
   public Duration limit() {
     return deadline.limit();
-  }
-
-  /** Returns the time since the deadline was created. */
-  public Duration elapsed() {
-    return deadline.elapsed();
   }
 
   /** Returns the remaining time; zero if the deadline has passed, at most a century. */

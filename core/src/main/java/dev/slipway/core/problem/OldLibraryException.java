@@ -14,20 +14,6 @@ public final class OldLibraryException extends ProvisioningException {
    * @param version the version on the class path
    * @param minVersion the oldest supported version
    * @param place the location of the library, such as the URL of its JAR file
-   */
-  public OldLibraryException(String artifact, String version, String minVersion, String place) {
-    this(
-        artifact,
-        version,
-        minVersion,
-        place,
-        "use a later version of the library, which may differ from the version of"
-            + " the brokers");
-  }
-
-  /**
-   * Creates an exception with a fix for this library.
-   *
    * @param fix says how to get a supported version
    */
   public OldLibraryException(

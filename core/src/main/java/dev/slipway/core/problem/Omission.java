@@ -1,8 +1,5 @@
 package dev.slipway.core.problem;
 
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -23,11 +20,6 @@ public record Omission(Impact impact, String text) {
     AVAILABILITY,
     /** Any other difference, such as one of names, logs or metrics. */
     OTHER
-  }
-
-  /** Returns omissions by their impact, the worst first. Those of one impact keep their order. */
-  public static List<Omission> ranked(Collection<Omission> omissions) {
-    return omissions.stream().sorted(Comparator.comparing(Omission::impact)).toList();
   }
 
   /** Returns the text, after an impact other than {@code OTHER}, as in {@code [data] …}. */

@@ -21,12 +21,7 @@ public interface TestTarget extends AutoCloseable {
    * @param networkFaults whether the test calls {@link Deployment#network(int)}
    */
   record Request(
-      ClusterSpec spec, boolean oneProcessPerNode, boolean reused, boolean networkFaults) {
-    /** Creates a request without network faults. */
-    public Request(ClusterSpec spec, boolean oneProcessPerNode, boolean reused) {
-      this(spec, oneProcessPerNode, reused, false);
-    }
-  }
+      ClusterSpec spec, boolean oneProcessPerNode, boolean reused, boolean networkFaults) {}
 
   /**
    * Launches a cluster and waits until it works. Several clusters with the same name may run at the

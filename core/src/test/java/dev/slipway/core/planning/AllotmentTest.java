@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.plan.ClientNamespaces;
 import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;
@@ -85,8 +86,8 @@ class AllotmentTest {
                 new Advertised.Known(
                     new Endpoint("kafka-broker-2-external.shop.svc.cluster.local", 9_094),
                     AddressSource.SERVICE_NAME)));
-    assertThat(Planner.plan(spec, KUBERNETES).clientNamespaces()).containsExactly("shop");
-    assertThat(Planner.plan(exposed(NODE_PORT), KUBERNETES).clientNamespaces()).isEmpty();
+    assertThat(ClientNamespaces.of(Planner.plan(spec, KUBERNETES))).containsExactly("shop");
+    assertThat(ClientNamespaces.of(Planner.plan(exposed(NODE_PORT), KUBERNETES))).isEmpty();
   }
 
   @Test

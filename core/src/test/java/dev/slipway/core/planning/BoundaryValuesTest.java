@@ -304,7 +304,9 @@ class BoundaryValuesTest {
                 NodeAddressType.HOSTNAME, List.of("node-a"),
                 NodeAddressType.INTERNAL_IP, List.of("10.0.0.1", "10.1.0.1"),
                 NodeAddressType.INTERNAL_DNS, List.of("node-a.internal")),
-            MachineFacts.State.READY);
+            MachineFacts.State.READY,
+            Map.of(),
+            List.of());
     KubernetesFacts facts = KubernetesFacts.builder().machine(machine).build();
 
     assertThat(advertised(preferring(NodeAddressType.INTERNAL_IP), facts)).containsOnly("10.0.0.1");
@@ -328,7 +330,7 @@ class BoundaryValuesTest {
     KubernetesFacts facts =
         KubernetesFacts.builder()
             .machine(MachineFacts.of("a", NodeAddressType.INTERNAL_IP, "10.0.0.1"))
-            .machine(new MachineFacts("b", Map.of(), MachineFacts.State.READY))
+            .machine(new MachineFacts("b", Map.of(), MachineFacts.State.READY, Map.of(), List.of()))
             .machine(MachineFacts.of("c", NodeAddressType.INTERNAL_IP, "2001:db8::1"))
             .build();
 

@@ -441,8 +441,12 @@ final class ProblemCases {
         exposed(NODE_PORT),
         KubernetesFacts.builder()
             .machine(
-                MachineFacts.of("node-b", NodeAddressType.INTERNAL_IP, "10.0.0.2")
-                    .withState(MachineFacts.State.NOT_READY))
+                new MachineFacts(
+                    "node-b",
+                    Map.of(NodeAddressType.INTERNAL_IP, List.of("10.0.0.2")),
+                    MachineFacts.State.NOT_READY,
+                    Map.of(),
+                    List.of()))
             .machine(MachineFacts.of("node-c", NodeAddressType.INTERNAL_IP, "10.0.0.3"))
             .advertisedListener("kafka-broker-0", "EXTERNAL://10.0.0.2:31000")
             .build());

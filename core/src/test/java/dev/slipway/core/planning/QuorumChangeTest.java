@@ -2,8 +2,8 @@ package dev.slipway.core.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -103,8 +103,7 @@ class QuorumChangeTest {
             .kafka(kafka ->
                 kafka
                     .version(version)
-                    .settings(
-                        protocol == null ? Map.of() : Map.of(BrokerProtocol.SETTING, protocol)))
+                    .settings(protocol == null ? Map.of() : Map.of(ProtocolSetting.NAME, protocol)))
             .build();
     String value = protocol == null ? version : protocol;
 

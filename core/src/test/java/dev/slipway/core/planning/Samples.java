@@ -35,7 +35,7 @@ public final class Samples {
           .machine(MachineFacts.of("node-a", NodeAddressType.INTERNAL_IP, "10.0.0.1"))
           .machine(MachineFacts.of("node-b", NodeAddressType.INTERNAL_IP, "10.0.0.2"))
           .machine(MachineFacts.of("node-c", NodeAddressType.INTERNAL_IP, "10.0.0.3"))
-          .nodePorts(PortRange.NODE_PORTS)
+          .nodePorts(new PortRange(30_000, 32_767))
           .build();
 
   /** An exposure at the addresses of Kubernetes nodes, with ports that the target chooses. */

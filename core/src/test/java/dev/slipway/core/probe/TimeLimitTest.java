@@ -10,10 +10,10 @@ class TimeLimitTest {
 
   @Test
   void sleepsForTheInterval() {
-    TimeLimit limit = TimeLimit.in(MAX_DURATION);
+    TimeLimit limit = TimeLimit.in(Duration.ofHours(1));
 
     assertThat(limit.sleep(Duration.ofMillis(1))).isTrue();
-    assertThat(limit.elapsed()).isGreaterThanOrEqualTo(Duration.ofMillis(1));
+    assertThat(limit.left()).isLessThanOrEqualTo(limit.limit().minusMillis(1));
   }
 
   @Test

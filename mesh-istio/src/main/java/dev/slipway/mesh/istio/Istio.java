@@ -10,6 +10,7 @@ import dev.slipway.core.model.Format;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.TextFormat;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -270,19 +271,6 @@ public final class Istio implements MeshSpec {
     return skipsPreflight;
   }
 
-  /**
-   * Checks whether the specified version is at least the given one.
-   *
-   * @return empty if the version was not specified
-   */
-  public Optional<Boolean> atLeast(int major, int minor) {
-    return version.map(given -> {
-      Matcher parsed = parse(given);
-      int ownMajor = Integer.parseInt(parsed.group(1));
-      return ownMajor > major || (ownMajor == major && Integer.parseInt(parsed.group(2)) >= minor);
-    });
-  }
-
   @Override
   public String kind() {
     return KIND;
@@ -310,7 +298,7 @@ public final class Istio implements MeshSpec {
         .reservedPorts(15000, 15001, 15002, 15004, 15006, 15008, 15009, 15020, 15021, 15053, 15090)
         .reservedUid(SIDECAR_UID)
         .delivery(
-            atLeast(1, 10).orElse(true)
+            IstioVersion.atLeast(version, 1, 10).orElse(true)
                 ? MeshRules.Delivery.POD_ADDRESS
                 : MeshRules.Delivery.LOOPBACK)
         .outsiders(MeshRules.Outsiders.PORT_PERMISSIVE)

@@ -8,6 +8,7 @@ import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.SpecKind;
 import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.planning.internal.check.SpecText;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,11 +47,11 @@ class IstioTest {
 
   @Test
   void comparesVersionWithMinimum() {
-    assertThat(istio().atLeast(1, 22)).isEmpty();
-    assertThat(istio().version("1.22.1").atLeast(1, 22)).contains(true);
-    assertThat(istio().version("1.21.9").atLeast(1, 22)).contains(false);
-    assertThat(istio().version("2.0").atLeast(1, 22)).contains(true);
-    assertThat(istio().version("0.8").atLeast(1, 2)).contains(false);
+    assertThat(IstioVersion.atLeast(istio().version(), 1, 22)).isEmpty();
+    assertThat(IstioVersion.atLeast(istio().version("1.22.1").version(), 1, 22)).contains(true);
+    assertThat(IstioVersion.atLeast(istio().version("1.21.9").version(), 1, 22)).contains(false);
+    assertThat(IstioVersion.atLeast(istio().version("2.0").version(), 1, 22)).contains(true);
+    assertThat(IstioVersion.atLeast(istio().version("0.8").version(), 1, 2)).contains(false);
   }
 
   @Test

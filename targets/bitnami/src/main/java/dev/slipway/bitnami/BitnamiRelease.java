@@ -2,11 +2,11 @@ package dev.slipway.bitnami;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Problem;
@@ -88,7 +88,7 @@ public final class BitnamiRelease {
    */
   @CheckReturnValue
   public BitnamiRelease readyWithin(Duration limit) {
-    return new BitnamiRelease(options.within(TimeLimit.positive("limit", limit)), release);
+    return new BitnamiRelease(options.within(Deadline.requirePositive("limit", limit)), release);
   }
 
   /** Returns a copy that reports each step to a listener. */

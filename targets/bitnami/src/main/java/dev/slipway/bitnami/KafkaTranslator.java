@@ -1,7 +1,7 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
@@ -125,7 +125,7 @@ final class KafkaTranslator {
   Optional<String> protocol() {
     return first()
         .filter(broker -> !brokers.hasRole("broker"))
-        .map(broker -> broker.value(BrokerProtocol.SETTING));
+        .map(broker -> broker.value(ProtocolSetting.NAME));
   }
 
   Optional<String> clusterId() {

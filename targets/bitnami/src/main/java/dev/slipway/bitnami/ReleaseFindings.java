@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.finding.OmissionOrder;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.Omission;
@@ -74,6 +75,6 @@ final class ReleaseFindings {
 
   /** Returns the omissions, the worst first. */
   List<Omission> omissions() {
-    return Omission.ranked(omissions);
+    return OmissionOrder.ranked(omissions);
   }
 }

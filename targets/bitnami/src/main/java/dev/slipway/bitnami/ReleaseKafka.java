@@ -3,15 +3,15 @@ package dev.slipway.bitnami;
 import dev.slipway.admin.internal.client.KafkaReleases;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.TopicReader;
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.admin.BrokersUnavailableException;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
@@ -133,7 +133,7 @@ record ReleaseKafka(
       ReleaseFindings findings) {
     boolean usesKraft = brokers.hasRole("broker");
     Map<String, Object> config = new HashMap<>(client);
-    config.put("default.api.timeout.ms", TimeLimit.millis(RESPONSE));
+    config.put("default.api.timeout.ms", Deadline.toMillis(RESPONSE));
     try (KafkaRequests kafka = KafkaRequests.open(config).eachWithin(WaitLimit.exact(RESPONSE))) {
       Map<String, BrokerSettings> settings = new TreeMap<>();
       Map<ConfigResource, Config> configs =
@@ -189,7 +189,7 @@ record ReleaseKafka(
     if (supported != null) {
       return KafkaReleases.ofLevel(supported.maxVersion());
     }
-    return Stream.ofNullable(settings.get(BrokerProtocol.SETTING))
+    return Stream.ofNullable(settings.get(ProtocolSetting.NAME))
         .flatMap(entry -> entry.synonyms().stream())
         .filter(synonym -> synonym.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG)
         .map(synonym -> KafkaReleases.ofProtocol(synonym.value()))

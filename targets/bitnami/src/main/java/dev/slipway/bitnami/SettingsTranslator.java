@@ -1,7 +1,7 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.replica.PartitionReplicas;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.Secrets;
@@ -220,7 +220,7 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
 
   private boolean isOfOtherQuorum(String key) {
     return usesKraft
-        ? key.startsWith("zookeeper.") || key.equals(BrokerProtocol.SETTING)
+        ? key.startsWith("zookeeper.") || key.equals(ProtocolSetting.NAME)
         : key.startsWith("controller.quorum.") || key.startsWith("zookeeper.metadata.migration.");
   }
 }

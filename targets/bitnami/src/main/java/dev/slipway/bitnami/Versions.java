@@ -16,7 +16,7 @@ final class Versions {
    */
   static String afterKafka(String running) {
     return later(
-        KafkaSpec.isSinceFour(running)
+        Version.isSinceFour(running)
             ? KafkaRelease.newestBundled(4).image().orElseThrow()
             : KafkaSpec.DEFAULT_VERSION,
         running);

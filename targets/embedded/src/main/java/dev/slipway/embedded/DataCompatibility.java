@@ -3,6 +3,7 @@ package dev.slipway.embedded;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.migration.KraftMigration;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
@@ -57,8 +58,8 @@ record DataCompatibility(ClusterSpec previous) {
         obstacles.add(role.program() + ".layout.firstId: " + now + " (expected: " + before + ")");
       }
     }
-    Optional<BrokerProtocol> wrote = BrokerProtocol.of(previous.kafka());
-    BrokerProtocol.of(next.kafka())
+    Optional<BrokerProtocol> wrote = ProtocolSetting.effective(previous.kafka());
+    ProtocolSetting.effective(next.kafka())
         .filter(reads -> wrote.isPresent() && reads.compareTo(wrote.get()) < 0)
         .ifPresent(reads ->
             obstacles.add(

@@ -2,6 +2,7 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.core.internal.loading.ContextLoader;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.replica.MissingReplicas;
 import dev.slipway.core.internal.system.FileRetry;
 import dev.slipway.core.internal.system.FileTree;
@@ -295,7 +296,7 @@ final class DataFolder {
    */
   void write(ClusterPlan plan, BiFunction<BrokerPlan, PlannedSetting, String> listeners)
       throws IOException {
-    if (MigrationSpec.phaseOf(plan.spec())
+    if (Migrations.phaseOf(plan.spec())
         .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))) {
       deleteKraftData(plan);
     }

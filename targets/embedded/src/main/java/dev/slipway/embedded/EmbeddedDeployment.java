@@ -287,7 +287,7 @@ public final class EmbeddedDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
-    Duration timeout = TimeLimit.positive("verification limit", limit);
+    Duration timeout = Deadline.requirePositive("verification limit", limit);
     return completeReport(verifier().verify(plan(), access(), timeout));
   }
 

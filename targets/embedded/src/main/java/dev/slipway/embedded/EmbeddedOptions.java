@@ -2,6 +2,7 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.internal.time.WaitLimit;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.DataSize;
@@ -109,7 +110,7 @@ record EmbeddedOptions(
     }
     ClusterSpec.Builder changed =
         spec.toBuilder().kafka(spec.kafka().toBuilder().version(kafkaVersion.get()).build());
-    if (KafkaSpec.isSinceFour(kafkaVersion.get()) && spec.quorum() instanceof ZooKeeperSpec) {
+    if (Version.isSinceFour(kafkaVersion.get()) && spec.quorum() instanceof ZooKeeperSpec) {
       changed.quorum(new CombinedKraft());
     }
     return changed.build();

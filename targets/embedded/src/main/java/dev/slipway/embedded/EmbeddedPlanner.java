@@ -2,9 +2,9 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.embedded.internal.bundle.ServerVersions;
@@ -20,7 +20,7 @@ record EmbeddedPlanner(ClusterSpec spec, EmbeddedOptions options, ServerVersions
 
   LoopbackFacts facts(Path folder, List<Integer> ports) {
     boolean kraft =
-        MigrationSpec.controllersOf(spec).isPresent() || spec.quorum() instanceof CombinedKraft;
+        Migrations.controllersOf(spec).isPresent() || spec.quorum() instanceof CombinedKraft;
     boolean temporary = options.data().isEmpty();
     LoopbackFacts.Builder facts = LoopbackFacts.builder();
     options

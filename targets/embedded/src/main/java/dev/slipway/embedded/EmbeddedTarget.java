@@ -8,6 +8,7 @@ import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.warning.WarningLog;
@@ -15,7 +16,6 @@ import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
@@ -277,7 +277,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @CheckReturnValue
   public EmbeddedTarget readyWithin(Duration limit) {
-    return with(draft -> draft.limit = WaitLimit.exact(TimeLimit.positive("readyWithin", limit)));
+    return with(
+        draft -> draft.limit = WaitLimit.exact(Deadline.requirePositive("readyWithin", limit)));
   }
 
   /**
@@ -378,7 +379,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   @CheckReturnValue
   public EmbeddedTarget reused(Duration idleTimeout) {
     return with(draft ->
-        draft.reuse = Optional.of(TimeLimit.positive("idle timeout of reused(...)", idleTimeout)));
+        draft.reuse =
+            Optional.of(Deadline.requirePositive("idle timeout of reused(...)", idleTimeout)));
   }
 
   /**

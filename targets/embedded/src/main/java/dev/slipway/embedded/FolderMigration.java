@@ -7,10 +7,10 @@ import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.internal.migration.ZooKeeperMetadata;
 import dev.slipway.core.internal.progress.MigrationProgress;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
@@ -74,9 +74,8 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
     }
     List<ClusterSpec> stages = new ArrayList<>(migration.stages());
     // All brokers restart at once, so none needs the controllers on its way back to ZooKeeper.
-    stages.removeIf(
-        stage -> MigrationSpec.phaseOf(stage).equals(Optional.of(Phase.BROKER_ROLLBACK)));
-    if (MigrationSpec.phaseOf(migration.deployed()).filter(WITH_COPY::contains).isPresent()
+    stages.removeIf(stage -> Migrations.phaseOf(stage).equals(Optional.of(Phase.BROKER_ROLLBACK)));
+    if (Migrations.phaseOf(migration.deployed()).filter(WITH_COPY::contains).isPresent()
         && migration.rollsBack()) {
       copyToZooKeeper();
     }
@@ -84,9 +83,9 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
       try (EmbeddedDeployment cluster = launch(stage)) {
         LOG.info(
             "Phase {} of the migration of {} is complete {}",
-            MigrationSpec.phaseOf(stage).orElseThrow(),
+            Migrations.phaseOf(stage).orElseThrow(),
             stage.name(),
-            MigrationProgress.of(MigrationSpec.phaseOf(stage).orElseThrow()));
+            MigrationProgress.of(Migrations.phaseOf(stage).orElseThrow()));
         if (removesControllers(stage) && !migration.rollsBack()) {
           prepare(cluster);
         }
@@ -164,7 +163,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
   }
 
   private static boolean removesControllers(ClusterSpec stage) {
-    return MigrationSpec.phaseOf(stage).equals(Optional.of(Phase.CONTROLLER_REMOVAL));
+    return Migrations.phaseOf(stage).equals(Optional.of(Phase.CONTROLLER_REMOVAL));
   }
 
   /** Checks the cluster with ZooKeeper, and stores its id for the controllers. */

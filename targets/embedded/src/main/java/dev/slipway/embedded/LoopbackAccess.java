@@ -3,6 +3,8 @@ package dev.slipway.embedded;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.probe.SecuredAccess;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.security.ClientLogin;
 import dev.slipway.core.model.KafkaSpec;
@@ -14,7 +16,6 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.SecuredAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The addresses and client settings of a cluster whose listeners are all on this machine. */
-record LoopbackAccess(ClusterPlan plan) implements Access {
+record LoopbackAccess(ClusterPlan plan) implements Access, SecurityAccess {
   static final String BOOTSTRAP = "bootstrap.servers";
 
   /** Returns the settings of a client of the first listener. */

@@ -9,10 +9,10 @@ import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.security.ClientLogin;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
@@ -290,7 +290,7 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
-    Duration timeout = TimeLimit.positive("verification limit", limit);
+    Duration timeout = Deadline.requirePositive("verification limit", limit);
     return read(() -> completeReport(target.verifier().verify(access.plan(), access, timeout)));
   }
 

@@ -3,13 +3,13 @@ package dev.slipway.kubernetes;
 import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
@@ -94,7 +94,7 @@ public final class KubernetesTarget
   @Override
   @CheckReturnValue
   public KubernetesTarget readyWithin(Duration limit) {
-    return new KubernetesTarget(options.within(TimeLimit.positive("limit", limit)));
+    return new KubernetesTarget(options.within(Deadline.requirePositive("limit", limit)));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class KubernetesTarget
   @Override
   @CheckReturnValue
   public KubernetesTarget withTimeout(Duration timeout) {
-    return new KubernetesTarget(options.withTimeout(TimeLimit.positive("timeout", timeout)));
+    return new KubernetesTarget(options.withTimeout(Deadline.requirePositive("timeout", timeout)));
   }
 
   /**
@@ -164,7 +164,9 @@ public final class KubernetesTarget
   public KubernetesTarget keepOldListenersFor(Duration time) {
     return new KubernetesTarget(
         options.with(
-            options.transition().keepingOldFor(TimeLimit.positive("keepOldListenersFor", time))));
+            options
+                .transition()
+                .keepingOldFor(Deadline.requirePositive("keepOldListenersFor", time))));
   }
 
   /**

@@ -6,12 +6,12 @@ import dev.slipway.core.internal.page.LazyPage;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.restore.BackupProvider;
 import dev.slipway.core.internal.security.ClientLogin;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
@@ -230,7 +230,7 @@ public final class StrimziDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
-    return verify(WaitLimit.exact(TimeLimit.positive("verification limit", limit)));
+    return verify(WaitLimit.exact(Deadline.requirePositive("verification limit", limit)));
   }
 
   private VerificationReport verify(WaitLimit limit) {

@@ -1,11 +1,11 @@
 package dev.slipway.strimzi;
 
 import dev.slipway.core.internal.builder.CheckReturnValue;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
@@ -73,7 +73,7 @@ public final class StrimziTarget
   @Override
   @CheckReturnValue
   public StrimziTarget readyWithin(Duration limit) {
-    return new StrimziTarget(options.within(TimeLimit.positive("limit", limit)));
+    return new StrimziTarget(options.within(Deadline.requirePositive("limit", limit)));
   }
 
   /** Sets a listener for the progress of deployments. If unspecified, progress is only logged. */
@@ -116,7 +116,7 @@ public final class StrimziTarget
   @Override
   @CheckReturnValue
   public StrimziTarget withTimeout(Duration timeout) {
-    return new StrimziTarget(options.withTimeout(TimeLimit.positive("timeout", timeout)));
+    return new StrimziTarget(options.withTimeout(Deadline.requirePositive("timeout", timeout)));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.admin;
 
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.internal.probe.SecuredAccess;
 import java.util.Optional;
 import java.util.Set;
 

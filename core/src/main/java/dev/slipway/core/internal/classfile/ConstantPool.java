@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * The constant pool of a class file. Its texts include the names of the classes, fields and methods that the class uses.
+ * The constant pool of a class file. Its texts include the names of the classes, fields and methods
+ * that the class uses.
  *
  * @see <a href="https://docs.oracle.com/javase/specs/jvms/se17/html/jvms-4.html#jvms-4.4">The
  *     constant pool</a>

@@ -1,5 +1,7 @@
 /** Reads and changes class files, without a library. */
-@API(status = API.Status.INTERNAL, consumers = {"dev.slipway.junit5.*", "dev.slipway.kubernetes.*"})
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.junit5.*", "dev.slipway.kubernetes.*"})
 @NullMarked
 package dev.slipway.core.internal.classfile;
 

@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.layout;
 
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.LayoutSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PortSpec.Use;
@@ -72,7 +72,7 @@ public record NodeLayout(
           spec.quorum() instanceof ZooKeeperSpec servers
               ? Optional.of(servers)
               : Optional.<NodeSpec>empty();
-      case CONTROLLER -> MigrationSpec.controllersOf(spec);
+      case CONTROLLER -> Migrations.controllersOf(spec);
       case BROKER -> Optional.of(spec.kafka());
     };
   }

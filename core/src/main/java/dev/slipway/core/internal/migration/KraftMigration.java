@@ -3,6 +3,7 @@ package dev.slipway.core.internal.migration;
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
@@ -32,18 +33,18 @@ public record KraftMigration(
   public static boolean isBetween(ClusterSpec deployed, ClusterSpec wanted) {
     return (deployed.quorum() instanceof ZooKeeperSpec
             || deployed.quorum() instanceof ExistingZooKeeper)
-        && (deployed.migration().isPresent() || MigrationSpec.controllersOf(wanted).isPresent());
+        && (deployed.migration().isPresent() || Migrations.controllersOf(wanted).isPresent());
   }
 
   /** Checks whether the cluster is to return to ZooKeeper. */
   public boolean rollsBack() {
     return !(wanted.quorum() instanceof KraftSpec)
-        && MigrationSpec.phaseOf(wanted).filter(FORWARD::contains).isEmpty();
+        && Migrations.phaseOf(wanted).filter(FORWARD::contains).isEmpty();
   }
 
   /** Returns the controllers of all phases. */
   public KraftSpec controllers() {
-    return MigrationSpec.controllersOf(wanted)
+    return Migrations.controllersOf(wanted)
         .orElseGet(() -> deployed.migration().orElseThrow().controllers());
   }
 
@@ -76,12 +77,12 @@ public record KraftMigration(
     }
     return (holdsBeforeFinalizing && phase == Phase.KRAFT_BROKERS)
         || (!(wanted.quorum() instanceof KraftSpec)
-            && MigrationSpec.phaseOf(wanted).orElseThrow().compareTo(phase) <= 0);
+            && Migrations.phaseOf(wanted).orElseThrow().compareTo(phase) <= 0);
   }
 
   /** Returns the remaining phases. One of a rollback is completed first. */
   private List<Phase> forward() {
-    Phase begun = MigrationSpec.phaseOf(deployed).orElse(Phase.CONTROLLERS);
+    Phase begun = Migrations.phaseOf(deployed).orElse(Phase.CONTROLLERS);
     int next =
         begun == Phase.BROKER_ROLLBACK
             ? FORWARD.indexOf(Phase.DUAL_WRITE)
@@ -94,7 +95,7 @@ public record KraftMigration(
    * one that fails.
    */
   private List<Phase> backward() {
-    return MigrationSpec.phaseOf(deployed)
+    return Migrations.phaseOf(deployed)
         .map(begun ->
             begun == Phase.KRAFT_BROKERS || begun == Phase.BROKER_ROLLBACK
                 ? List.of(Phase.BROKER_ROLLBACK, Phase.CONTROLLER_REMOVAL)
@@ -138,8 +139,8 @@ public record KraftMigration(
    * changed since the stage was planned.
    */
   public static boolean mayFollow(ClusterSpec stored, ClusterSpec next) {
-    Optional<Phase> begun = MigrationSpec.phaseOf(stored);
-    Optional<Phase> phase = MigrationSpec.phaseOf(next);
+    Optional<Phase> begun = Migrations.phaseOf(stored);
+    Optional<Phase> phase = Migrations.phaseOf(next);
     if (begun.equals(phase)) {
       return true;
     }
@@ -172,7 +173,7 @@ public record KraftMigration(
 
   /** Checks whether a stage returns all brokers from KRaft mode to ZooKeeper at once. */
   public static boolean skipsBrokerRollback(ClusterSpec stored, ClusterSpec next) {
-    return MigrationSpec.phaseOf(stored).equals(Optional.of(Phase.KRAFT_BROKERS))
-        && MigrationSpec.phaseOf(next).equals(Optional.of(Phase.CONTROLLER_REMOVAL));
+    return Migrations.phaseOf(stored).equals(Optional.of(Phase.KRAFT_BROKERS))
+        && Migrations.phaseOf(next).equals(Optional.of(Phase.CONTROLLER_REMOVAL));
   }
 }

@@ -5,9 +5,9 @@ import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.migration.KraftMetadata.State;
 import dev.slipway.core.internal.migration.StoreComparison.Difference;
 import dev.slipway.core.internal.protocol.ZooKeeperClient;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.MetadataInventory;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -101,7 +101,7 @@ public record MetadataStores(
    * Waits until the phase of the plan is complete, and returns the metadata that the cluster uses.
    */
   public MetadataInventory awaitPhase() {
-    Phase phase = MigrationSpec.phaseOf(plan.spec()).orElseThrow();
+    Phase phase = Migrations.phaseOf(plan.spec()).orElseThrow();
     return retry(
         "phase " + phase + " of the migration is not complete",
         () ->

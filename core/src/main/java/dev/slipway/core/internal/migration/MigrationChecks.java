@@ -6,11 +6,12 @@ import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.layout.NodeStorage;
+import dev.slipway.core.internal.quorum.Migrations;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.StorageSpec;
@@ -54,7 +55,7 @@ final class MigrationChecks {
 
   List<Problem> run(TargetFacts facts) {
     if (migration.rollsBack()
-        && MigrationSpec.phaseOf(deployed).equals(Optional.of(Phase.FINALIZATION))) {
+        && Migrations.phaseOf(deployed).equals(Optional.of(Phase.FINALIZATION))) {
       add(
           "quorum",
           "ZooKeeper",
@@ -94,12 +95,12 @@ final class MigrationChecks {
       // Brokers may need more memory or other variables to get any further.
       changed.removeAll(List.of("kafka.resources", "kafka.pod"));
     }
-    if (MigrationSpec.controllersOf(deployed)
+    if (Migrations.controllersOf(deployed)
         .filter(running -> running.count() != controllers.count())
         .isPresent()) {
       changed.add("kraft.controllers");
     }
-    if (MigrationSpec.controllersOf(deployed)
+    if (Migrations.controllersOf(deployed)
         .filter(running -> !running.layout().equals(controllers.layout()))
         .isPresent()) {
       changed.add("kraft.layout");
@@ -126,10 +127,10 @@ final class MigrationChecks {
           kafka.version(),
           "3.9.2 or a later 3.9 for a migration to KRaft",
           "upgrade Kafka while the cluster still uses ZooKeeper, then migrate");
-    } else if (!BrokerProtocol.of(kafka).equals(BrokerProtocol.of(kafka.version()))) {
+    } else if (!ProtocolSetting.effective(kafka).equals(BrokerProtocol.of(kafka.version()))) {
       add(
-          setting(BrokerProtocol.SETTING),
-          settings.getOrDefault(BrokerProtocol.SETTING, ""),
+          setting(ProtocolSetting.NAME),
+          settings.getOrDefault(ProtocolSetting.NAME, ""),
           "3.9",
           "finalize the upgrade to Kafka 3.9 before the migration to KRaft");
     }

@@ -1,6 +1,7 @@
 package dev.slipway.core.internal.migration;
 
 import dev.slipway.core.internal.migration.KraftMetadata.State;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.protocol.MetadataLogClient;
 import dev.slipway.core.internal.protocol.ZooKeeperClient;
@@ -98,7 +99,7 @@ record StoreReader(ClusterPlan plan, Access access) {
   }
 
   private ListenerSecurity security() {
-    return access.controllerSecurity(plan);
+    return SecurityAccess.of(access).controllerSecurity(plan);
   }
 
   ZooKeeperClient connect() throws IOException {

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.plan;
 
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.ClusterPlan;
@@ -21,8 +22,7 @@ public final class LiveListeners {
    */
   public static boolean canChange(ClusterPlan plan) {
     return (plan.voters().isEmpty()
-            || MigrationSpec.phaseOf(plan.spec())
-                .equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
+            || Migrations.phaseOf(plan.spec()).equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
         && SecurityPlan.of(plan).isEmpty()
         && plan.spec().kafka().sasl().isEmpty()
         && plan.brokers().stream()

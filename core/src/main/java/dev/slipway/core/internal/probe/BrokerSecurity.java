@@ -6,7 +6,6 @@ import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.SecuredAccess;
 import java.io.IOException;
 import java.security.Principal;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,15 @@
-/** Requests to single brokers that several modules send. */
+/**
+ * The access to single nodes for checks of security, and the requests that several modules send.
+ */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.admin.*", "dev.slipway.kubernetes.*"})
+    consumers = {
+      "dev.slipway.admin.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.node.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.probe;
 

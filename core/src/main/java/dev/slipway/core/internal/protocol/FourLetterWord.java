@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.protocol;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ public final class FourLetterWord {
 
   private static String request(String word, Endpoint server, Duration timeout, Pattern complete)
       throws IOException {
-    int millis = TimeLimit.millis(timeout);
+    int millis = Deadline.toMillis(timeout);
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(server.host(), server.port()), millis);
       socket.setSoTimeout(millis);

@@ -1,8 +1,8 @@
 package dev.slipway.core.internal.protocol;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -74,7 +74,7 @@ public final class ZooKeeperClient implements Closeable {
       client.send(connect -> {
         connect.writeInt(0); // protocol version
         connect.writeLong(0); // last transaction
-        connect.writeInt(TimeLimit.millis(RESPONSE));
+        connect.writeInt(Deadline.toMillis(RESPONSE));
         connect.writeLong(0); // session id
         writeText(connect, "\0".repeat(PASSWORD_BYTES));
         connect.writeBoolean(false); // read-only

@@ -2,7 +2,7 @@ package dev.slipway.core.internal.security;
 
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.internal.probe.SecuredAccess;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.slipway.core.internal.settings;
 
 import dev.slipway.core.internal.version.KafkaRelease;
-import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.internal.version.Version;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class SettingsCatalog {
    *     versions since 4.0, and that of 3.9 for others
    */
   public static SettingsCatalog kafkaBroker(String version) {
-    return KafkaSpec.isSinceFour(version) ? KafkaFourBroker.CATALOG : KafkaBroker.CATALOG;
+    return Version.isSinceFour(version) ? KafkaFourBroker.CATALOG : KafkaBroker.CATALOG;
   }
 
   /** Returns the settings of a topic in Kafka 3.9. */
@@ -68,7 +68,7 @@ public final class SettingsCatalog {
    * @param version the version of Kafka, as for {@link #kafkaBroker(String)}
    */
   public static SettingsCatalog kafkaTopic(String version) {
-    return KafkaSpec.isSinceFour(version) ? KafkaFourTopic.CATALOG : KafkaTopic.CATALOG;
+    return Version.isSinceFour(version) ? KafkaFourTopic.CATALOG : KafkaTopic.CATALOG;
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.slipway.core.internal.text;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Recognizes the settings that contain a secret, so that their values can be masked. */
 public final class Secrets {
@@ -47,5 +49,24 @@ public final class Secrets {
   /** Returns the value, or the mask if the setting with the given name contains a secret. */
   public static String masked(String setting, String value) {
     return isSecret(setting) ? MASK : value;
+  }
+
+  /**
+   * Checks whether the value of a JSON Patch operation may be secret, since it or its path has a
+   * variable, data or a secret name.
+   */
+  public static boolean mayBeInPatch(String path, Object value) {
+    return Stream.concat(Stream.of(path.split("/", -1)), keys(value))
+        .anyMatch(name -> name.equals("env") || name.equals("data") || isSecret(name));
+  }
+
+  /** Returns the keys of all maps in a value. */
+  private static Stream<String> keys(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return Stream.concat(
+          map.keySet().stream().map(Object::toString),
+          map.values().stream().flatMap(Secrets::keys));
+    }
+    return value instanceof List<?> list ? list.stream().flatMap(Secrets::keys) : Stream.empty();
   }
 }

@@ -111,6 +111,30 @@ public final class Deadline {
     return Duration.ofNanos(Math.max(0, scaled(remaining, slowdown) - since));
   }
 
+  /**
+   * Checks that a duration is positive, and returns it.
+   *
+   * @param what the name of the limit, for the message
+   * @throws IllegalArgumentException if the duration isn't positive
+   */
+  public static Duration requirePositive(String what, Duration limit) {
+    if (limit.isZero() || limit.isNegative()) {
+      throw new IllegalArgumentException(
+          what + ": " + Quantities.duration(limit) + " (expected: positive)");
+    }
+    return limit;
+  }
+
+  /**
+   * Converts a duration to milliseconds for APIs with an {@code int} timeout, where zero means no
+   * timeout. The result is at least 1 and at most {@link Integer#MAX_VALUE} (24 days).
+   */
+  public static int toMillis(Duration duration) {
+    return Duration.ofMillis(Integer.MAX_VALUE).compareTo(duration) < 0
+        ? Integer.MAX_VALUE
+        : (int) Math.max(1, duration.isNegative() ? 0 : duration.toMillis());
+  }
+
   /** Returns the time that is left in milliseconds, but at least 1, since 0 often means never. */
   public int leftMillis() {
     return (int) Math.min(Integer.MAX_VALUE, Math.max(1, left().plusNanos(999_999).toMillis()));

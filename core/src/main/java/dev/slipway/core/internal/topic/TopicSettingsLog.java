@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.topic;
 
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.protocol.FlexibleInput;
@@ -43,7 +44,7 @@ public final class TopicSettingsLog {
    * @throws IOException if there is no leader, or it doesn't respond
    */
   public static TopicSettingsLog read(ClusterPlan plan, Access access) throws IOException {
-    ListenerSecurity security = access.controllerSecurity(plan);
+    ListenerSecurity security = SecurityAccess.of(access).controllerSecurity(plan);
     OptionalInt leader =
         ControllerLook.at(plan.voters(), access::controller, security, RESPONSE).leader();
     Endpoint address =

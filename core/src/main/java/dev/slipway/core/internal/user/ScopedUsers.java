@@ -3,7 +3,7 @@ package dev.slipway.core.internal.user;
 import dev.slipway.core.internal.admin.UserUpdate;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.plan.SecurityPlan;
-import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.internal.probe.SecuredAccess;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -24,6 +24,16 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
         : Optional.empty();
   }
 
+  /**
+   * Checks whether a version of Kafka is 4.0 or later. Such brokers can't use ZooKeeper, and they
+   * have other settings and another logging configuration. A version that can't be parsed counts as
+   * 4.0 or later.
+   */
+  public static boolean isSinceFour(String version) {
+    boolean oneDigit = version.length() == 1 || version.indexOf('.') == 1;
+    return !oneDigit || version.charAt(0) < '0' || version.charAt(0) > '3';
+  }
+
   /** Returns whether this is the same or a later patch release of the same minor version. */
   public boolean isPatchOf(Version other) {
     return major == other.major && minor == other.minor && patch >= other.patch;

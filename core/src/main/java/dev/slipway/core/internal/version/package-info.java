@@ -5,6 +5,7 @@
       "dev.slipway.admin.*",
       "dev.slipway.bitnami.*",
       "dev.slipway.embedded.*",
+      "dev.slipway.junit5.*",
       "dev.slipway.kubernetes.*",
       "dev.slipway.node.*",
       "dev.slipway.spring.*",

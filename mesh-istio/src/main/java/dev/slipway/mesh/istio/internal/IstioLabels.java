@@ -3,6 +3,7 @@ package dev.slipway.mesh.istio.internal;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.mesh.istio.DataPlane;
 import dev.slipway.mesh.istio.Istio;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 
 /**
  * The labels and annotations of namespaces and pods that configure Istio. All methods are pure
@@ -42,6 +43,7 @@ final class IstioLabels {
    *     1.24: change notes</a>
    */
   static boolean hasNativeSidecars(Istio mesh, ServerVersion kubernetes) {
-    return requestsNativeSidecars(mesh, kubernetes) && mesh.atLeast(1, 24).orElse(true);
+    return requestsNativeSidecars(mesh, kubernetes)
+        && IstioVersion.atLeast(mesh.version(), 1, 24).orElse(true);
   }
 }

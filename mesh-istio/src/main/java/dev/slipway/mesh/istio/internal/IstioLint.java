@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.spi.MeshCode;
 import dev.slipway.kubernetes.spi.MeshFinding;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.mesh.istio.Istio;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 import io.fabric8.istio.api.api.security.v1beta1.AuthorizationPolicy;
 import io.fabric8.istio.api.api.security.v1beta1.AuthorizationPolicyAction;
 import io.fabric8.istio.api.api.security.v1beta1.PeerAuthentication;
@@ -163,7 +164,7 @@ final class IstioLint {
                 "serviceAccounts with principals or namespaces",
                 "A source combines serviceAccounts with principals or namespaces, which the API server rejects.",
                 "remove serviceAccounts from the source, or remove principals and namespaces"));
-      } else if (accounts && !mesh.atLeast(1, 25).orElse(false)) {
+      } else if (accounts && !IstioVersion.atLeast(mesh.version(), 1, 25).orElse(false)) {
         findings.add(
             error(
                 MeshCode.POLICY_SOURCE,

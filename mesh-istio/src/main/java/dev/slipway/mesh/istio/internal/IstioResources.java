@@ -3,6 +3,7 @@ package dev.slipway.mesh.istio.internal;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.MeshPlan;
 import dev.slipway.mesh.istio.Istio;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 import io.fabric8.istio.api.api.networking.v1alpha3.ServiceEntry;
 import io.fabric8.istio.api.api.networking.v1alpha3.Sidecar;
 import io.fabric8.istio.api.api.security.v1beta1.AuthorizationPolicy;
@@ -117,6 +118,6 @@ final class IstioResources {
     if (!plan.servedKinds().isEmpty()) {
       return !plan.lacks(new ServedKind(group + STABLE, kind));
     }
-    return mesh.atLeast(1, 22).orElse(true);
+    return IstioVersion.atLeast(mesh.version(), 1, 22).orElse(true);
   }
 }

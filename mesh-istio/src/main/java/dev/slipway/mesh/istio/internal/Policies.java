@@ -11,6 +11,7 @@ import dev.slipway.kubernetes.mesh.Admission;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.mesh.istio.DataPlane;
 import dev.slipway.mesh.istio.Istio;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 import io.fabric8.istio.api.api.networking.v1alpha3.OutboundTrafficPolicyMode;
 import io.fabric8.istio.api.api.networking.v1alpha3.SidecarBuilder;
 import io.fabric8.istio.api.api.security.v1beta1.AuthorizationPolicy;
@@ -189,7 +190,7 @@ final class Policies {
    */
   private static Source source(List<ServiceAccount> accounts, Istio mesh) {
     boolean dotted = accounts.stream().anyMatch(account -> account.name().contains("."));
-    if (mesh.atLeast(1, 25).orElse(false) && !dotted) {
+    if (IstioVersion.atLeast(mesh.version(), 1, 25).orElse(false) && !dotted) {
       return new SourceBuilder()
           .withServiceAccounts(accounts.stream().map(ServiceAccount::toString).toList())
           .build();

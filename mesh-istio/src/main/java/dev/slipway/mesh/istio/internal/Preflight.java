@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.spi.MeshCode;
 import dev.slipway.kubernetes.spi.MeshFinding;
 import dev.slipway.mesh.istio.DataPlane;
 import dev.slipway.mesh.istio.Istio;
+import dev.slipway.mesh.istio.internal.version.IstioVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,8 @@ final class Preflight {
     Istio there = mesh.version(form.group(1));
     boolean same = there.rules().delivery().equals(mesh.rules().delivery());
     boolean supportsServiceAccounts =
-        there.atLeast(1, 25).orElse(false) || !mesh.atLeast(1, 25).orElse(false);
+        IstioVersion.atLeast(there.version(), 1, 25).orElse(false)
+            || !IstioVersion.atLeast(mesh.version(), 1, 25).orElse(false);
     if (!same || !supportsServiceAccounts) {
       findings.add(
           error(
@@ -130,7 +132,8 @@ final class Preflight {
                       ? ". The policies use serviceAccounts, which need Istio 1.25 or later."
                       : ". Before Istio 1.10, sidecars forward traffic to another address of the pod."),
               "use " + Option.ISTIO.and(Option.VERSION.with(form.group(1)))));
-    } else if (mesh.dataPlane() == DataPlane.AMBIENT && !there.atLeast(1, 24).orElse(false)) {
+    } else if (mesh.dataPlane() == DataPlane.AMBIENT
+        && !IstioVersion.atLeast(there.version(), 1, 24).orElse(false)) {
       findings.add(
           error(
               MeshCode.MESH_VERSION,

@@ -1,9 +1,9 @@
 package dev.slipway.page.internal;
 
 import dev.slipway.core.internal.page.PageSource;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.text.BrokerSubject;
 import dev.slipway.core.internal.text.Secrets;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -64,7 +64,7 @@ final class StatusView {
                     + plan.spec().kafka().version()
                     + " · "
                     + plan.target()
-                    + MigrationSpec.phaseOf(plan.spec())
+                    + Migrations.phaseOf(plan.spec())
                         .map(phase -> " · migration phase " + phase)
                         .orElse(""),
                 "nodes",

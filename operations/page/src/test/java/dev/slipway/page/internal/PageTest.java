@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
@@ -59,7 +59,7 @@ class PageTest {
                                     .replicas(1)
                                     .setting("min.insync.replicas", "1")))
                 .deployTo(EmbeddedTarget.create().oneProcessPerNode())) {
-      TimeLimit opening = TimeLimit.in(Until.LIMIT);
+      Deadline opening = Deadline.exact(Until.LIMIT);
       browser.open(kafka.page().url());
       browser.await("nodes", "shop-zookeeper-2");
       System.out.println("The page shows the nodes after " + opening.elapsed().toMillis() + " ms");
@@ -74,7 +74,7 @@ class PageTest {
             kafka,
             new ProducerRecord<>("orders", 0, "order-" + order, "{\"quantity\": " + order + "}"));
       }
-      TimeLimit reading = TimeLimit.in(Until.LIMIT);
+      Deadline reading = Deadline.exact(Until.LIMIT);
       browser.await("records", "order-1{\"quantity\": 1}", "{\"quantity\": 3}");
       System.out.println(
           "The page shows the records after " + reading.elapsed().toMillis() + " ms");

@@ -9,7 +9,6 @@ import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
@@ -160,7 +159,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
             .admin()
             .describeCluster(
                 new DescribeClusterOptions()
-                    .timeoutMs(TimeLimit.millis(clients.limit().dividedBy(2))));
+                    .timeoutMs(Deadline.toMillis(clients.limit().dividedBy(2))));
     try {
       Object metadata = field(kafka.admin(), "metadataManager");
       Optional<Cluster> known =

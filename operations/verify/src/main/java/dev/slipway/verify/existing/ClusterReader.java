@@ -4,13 +4,14 @@ import dev.slipway.admin.internal.client.QuotaEntities;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.admin.internal.request.Response;
 import dev.slipway.admin.internal.request.TopicReader;
+import dev.slipway.core.internal.finding.OmissionOrder;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
@@ -146,7 +147,8 @@ final class ClusterReader {
   }
 
   private List<Omission> withFailures(List<Omission> others) {
-    return Omission.ranked(Stream.concat(responses.failures().stream(), others.stream()).toList());
+    return OmissionOrder.ranked(
+        Stream.concat(responses.failures().stream(), others.stream()).toList());
   }
 
   /**
@@ -222,7 +224,8 @@ final class ClusterReader {
                     new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker.id())))
                 .toList(),
             new DescribeConfigsOptions()
-                .timeoutMs(TimeLimit.millis(Collections.min(List.of(ONE_BROKER, clients.limit())))))
+                .timeoutMs(
+                    Deadline.toMillis(Collections.min(List.of(ONE_BROKER, clients.limit())))))
         .values()
         .forEach((broker, config) -> configs.put(Integer.valueOf(broker.name()), config));
     return configs;

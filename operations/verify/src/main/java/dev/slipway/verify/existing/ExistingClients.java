@@ -5,7 +5,6 @@ import dev.slipway.admin.internal.request.KafkaErrors;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.advice.Operation;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
@@ -107,8 +106,8 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
     Map<String, Object> config = new HashMap<>(settings);
     // The client id must be unique, because Kafka registers an MBean for it.
     config.put("client.id", "slipway-read-" + UUID.randomUUID());
-    config.put("default.api.timeout.ms", TimeLimit.millis(limit));
-    config.put("request.timeout.ms", Math.min(MAX_REQUEST_MILLIS, TimeLimit.millis(limit)));
+    config.put("default.api.timeout.ms", Deadline.toMillis(limit));
+    config.put("request.timeout.ms", Math.min(MAX_REQUEST_MILLIS, Deadline.toMillis(limit)));
     return config;
   }
 

@@ -3,9 +3,9 @@ package dev.slipway.verify.existing;
 import dev.slipway.admin.internal.request.KafkaRequests;
 import dev.slipway.core.internal.builder.CheckReturnValue;
 import dev.slipway.core.internal.text.PrintableText;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Deployment;
@@ -78,7 +78,7 @@ public final class ExistingCluster {
    */
   @CheckReturnValue
   public ExistingCluster within(Duration responseLimit) {
-    return new ExistingCluster(settings, name, TimeLimit.positive("limit", responseLimit));
+    return new ExistingCluster(settings, name, Deadline.requirePositive("limit", responseLimit));
   }
 
   /**

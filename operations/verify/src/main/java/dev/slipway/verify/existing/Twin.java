@@ -140,11 +140,11 @@ public final class Twin {
     if (same.isPresent()) {
       return same.get();
     }
-    boolean isSinceFour = KafkaSpec.isSinceFour(original.kafka().version());
+    boolean isSinceFour = Version.isSinceFour(original.kafka().version());
     return versions.stream()
         .max(
             Comparator.<String, Boolean>comparing(
-                    version -> KafkaSpec.isSinceFour(version) == isSinceFour)
+                    version -> Version.isSinceFour(version) == isSinceFour)
                 .thenComparing(Comparator.naturalOrder()))
         .orElse(KafkaSpec.DEFAULT_VERSION);
   }

@@ -5,6 +5,7 @@ import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
@@ -125,7 +126,7 @@ final class TwinPlanner {
   private MetadataQuorum quorum() {
     boolean usesKraft =
         original.quorum() instanceof KraftSpec || original.quorum() instanceof CombinedKraft;
-    if (!usesKraft && !KafkaSpec.isSinceFour(version)) {
+    if (!usesKraft && !Version.isSinceFour(version)) {
       omissions.note(Impact.AVAILABILITY, "the quorum is one ZooKeeper server");
       return ZooKeeperSpec.builder().servers(1).storage(StorageSpec.ephemeral()).build();
     }

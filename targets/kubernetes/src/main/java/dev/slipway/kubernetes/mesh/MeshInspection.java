@@ -43,16 +43,6 @@ public final class MeshInspection {
   }
 
   /**
-   * Returns the kinds of objects that the API server serves, among those that the mesh's renderer
-   * can create. This takes one discovery request for each group and version, which every account
-   * may send.
-   */
-  public static Set<ServedKind> servedKinds(
-      MeshSpec mesh, ProviderSource providers, KubernetesClient client) {
-    return servedKinds(providers.of(mesh).kinds(), client);
-  }
-
-  /**
    * Returns those of the given kinds that the API server serves. This takes one discovery request
    * for each group and version.
    */

@@ -145,8 +145,8 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
    * Returns the name, namespace, labels and annotations of a Service that gives brokers a DNS name
    * in a namespace of clients.
    *
-   * @param namespace one of the plan's {@linkplain ClusterPlan#clientNamespaces() namespaces of
-   *     clients}
+   * @param namespace the {@linkplain dev.slipway.core.model.ExposureNeeds#clientNamespace()
+   *     namespace of clients} of an exposure
    */
   public ObjectMeta aliasMetadata(String namespace, String name) {
     Map<String, String> labels = labels(NodeRole.BROKER);

@@ -13,6 +13,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.protocol.FourLetterWord;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
@@ -103,9 +104,6 @@ class DurationsTest {
             // Only KubernetesTarget and StrimziTarget implement these.
             "ManagedTarget.readyWithin",
             "ManagedTarget.withTimeout",
-            // Called by verify with the rest of its own limit.
-            "Access.forbiddenPorts",
-            "Access.plaintext",
             // Settings of Prometheus, which the DurationsTest of the module monitoring tests.
             "Builder.alertAfter",
             "Builder.gracePeriod",
@@ -133,8 +131,6 @@ class DurationsTest {
             "TestTopic.assertNone",
             "TestTopic.within",
             "TimeLimit.in",
-            "TimeLimit.millis",
-            "TimeLimit.positive",
             // Tested by TimeLimitTest in the module core.
             "TimeLimit.sleep",
             "Verifier.verify");
@@ -276,8 +272,8 @@ class DurationsTest {
     assertThat(running.left()).isBetween(Duration.ofDays(23), Duration.ofDays(36_500));
     assertThat(running.limit()).isEqualTo(limit);
     assertThat(System.nanoTime() + running.left().toNanos()).isGreaterThan(System.nanoTime());
-    assertThat(TimeLimit.millis(limit)).isBetween(1, Integer.MAX_VALUE);
-    assertThat(TimeLimit.positive("limit", limit)).isEqualTo(limit);
+    assertThat(Deadline.toMillis(limit)).isBetween(1, Integer.MAX_VALUE);
+    assertThat(Deadline.requirePositive("limit", limit)).isEqualTo(limit);
   }
 
   private Door clientListener() {

@@ -23,7 +23,7 @@ record FixtureRun(Map<?, ?> settings) implements TestRun {
 
   EmbeddedDeployment deploy(ClusterSpec spec, boolean isReused) {
     return (EmbeddedDeployment)
-        embedded().open(this).deploy(new TestTarget.Request(spec, false, isReused));
+        embedded().open(this).deploy(new TestTarget.Request(spec, false, isReused, false));
   }
 
   private static TestTargetProvider embedded() {

@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.internal.migration.MetadataStores;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.protocol.ZooKeeperClient;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access;
@@ -118,7 +118,7 @@ class KraftMigrationTest {
         target
             .holdBeforeFinalizing()
             .deploy(phase == Phase.KRAFT_BROKERS ? KRAFT : until(phase, ZOOKEEPER, KRAFT))) {
-      assertThat(MigrationSpec.phaseOf(kafka.plan().spec())).contains(phase);
+      assertThat(Migrations.phaseOf(kafka.plan().spec())).contains(phase);
       fill(kafka, name);
       kafka.verify().orThrow();
     }
@@ -231,7 +231,7 @@ class KraftMigrationTest {
               .get(random.nextInt(4));
       kill(kraft, phase, random);
       boolean reversible =
-          MigrationSpec.phaseOf(stored()).filter(begun -> begun != Phase.FINALIZATION).isPresent();
+          Migrations.phaseOf(stored()).filter(begun -> begun != Phase.FINALIZATION).isPresent();
       if (reversible && random.nextBoolean()) {
         kill(ZOOKEEPER, Phase.CONTROLLER_REMOVAL, random);
       }

@@ -15,6 +15,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslUser;
+import dev.slipway.core.planning.internal.check.FeatureChecks;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
@@ -54,7 +55,8 @@ class RefusalTest {
         .satisfies(problem -> {
           assertThat(problem.code()).isEqualTo(ProblemCode.TARGET_CANNOT);
           assertThat(problem.expectation())
-              .isEqualTo("The target embedded doesn't support " + feature.words() + ".");
+              .isEqualTo(
+                  "The target embedded doesn't support " + FeatureChecks.describe(feature) + ".");
         });
     assertThat(folder).doesNotExist();
   }

@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.plan.ClientNamespaces;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.EntrancePlan;
@@ -300,14 +301,14 @@ class ManifestInvariantsTest {
                 .manifests()
                 .objects(Namespace.class)
                 .map(namespace -> namespace.getMetadata().getName()))
-        .noneMatch(manifestCase.plan().clientNamespaces()::contains);
+        .noneMatch(ClientNamespaces.of(manifestCase.plan())::contains);
     assertThat(
             manifestCase
                 .manifests()
                 .objects(Service.class)
                 .filter(ManifestInvariantsTest::isExternalName)
                 .map(alias -> alias.getMetadata().getNamespace()))
-        .allMatch(manifestCase.plan().clientNamespaces()::contains);
+        .allMatch(ClientNamespaces.of(manifestCase.plan())::contains);
   }
 
   @ParameterizedTest

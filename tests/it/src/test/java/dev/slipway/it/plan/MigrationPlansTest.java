@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.copy.MigrationCopies;
 import dev.slipway.core.internal.migration.KraftMigration;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
@@ -91,7 +92,7 @@ class MigrationPlansTest {
       stored = stage;
     }
     return migration.stages().stream()
-        .map(stage -> MigrationSpec.phaseOf(stage).map(Phase::name).orElse("end"))
+        .map(stage -> Migrations.phaseOf(stage).map(Phase::name).orElse("end"))
         .collect(Collectors.joining(" "));
   }
 

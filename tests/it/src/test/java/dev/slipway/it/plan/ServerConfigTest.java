@@ -5,6 +5,7 @@ import static dev.slipway.exposure.Exposures.hostPort;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.machine.NodeAddressVariable;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
@@ -228,9 +229,7 @@ class ServerConfigTest {
     Advertised advertised = endpoints.advertised();
     String address =
         advertised.portOfMachine().isPresent()
-            ? System.getenv(Advertised.OfMachine.VARIABLE)
-                + ":"
-                + advertised.portOfMachine().getAsInt()
+            ? System.getenv(NodeAddressVariable.NAME) + ":" + advertised.portOfMachine().getAsInt()
             : advertised.toString();
     return endpoints.listener() + "://" + address;
   }

@@ -3,6 +3,7 @@ package dev.slipway.it.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.probe.SecuredAccess;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.security.StoredUsers;
 import dev.slipway.core.json.PlanJson;
@@ -10,7 +11,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.call.credential.AcceptedPasswords;
 import dev.slipway.kubernetes.internal.call.state.StateCodec;

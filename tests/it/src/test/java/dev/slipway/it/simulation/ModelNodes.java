@@ -10,6 +10,7 @@ import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.internal.protocol.ServerStatus;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.replica.PartitionReplicas;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.security.Credentials;
@@ -18,7 +19,6 @@ import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -312,7 +312,7 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
 
       @Override
       public MetadataInventory awaitPhase() {
-        Phase phase = MigrationSpec.phaseOf(plan.spec()).orElseThrow();
+        Phase phase = Migrations.phaseOf(plan.spec()).orElseThrow();
         simulation.change(
             "end of phase " + phase,
             () ->

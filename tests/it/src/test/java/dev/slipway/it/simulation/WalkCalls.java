@@ -1,7 +1,7 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.advice.Option;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.WaitLimit;
 import dev.slipway.core.model.ClusterSpec;
@@ -267,9 +267,9 @@ final class WalkCalls {
   }
 
   private static boolean upgrades(ClusterSpec current, ClusterSpec next) {
-    return BrokerProtocol.of(next.kafka())
+    return ProtocolSetting.effective(next.kafka())
                 .orElseThrow()
-                .compareTo(BrokerProtocol.of(current.kafka()).orElseThrow())
+                .compareTo(ProtocolSetting.effective(current.kafka()).orElseThrow())
             > 0
         || next.quorum().getClass() != current.quorum().getClass();
   }

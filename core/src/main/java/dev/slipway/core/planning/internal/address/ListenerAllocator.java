@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.address;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;
@@ -64,7 +65,7 @@ public final class ListenerAllocator {
   Allotment allocate(String listener, int index, int port, ExposureNeeds needs) {
     return inputs.facts() instanceof KubernetesFacts facts
         ? new OnKubernetes(listener, index, port, needs, facts).allocate()
-        : new Allotment(needs, onLoopback(index, needs));
+        : new Allotment(needs, onLoopback(index, needs), Optional.empty());
   }
 
   /**
@@ -226,7 +227,7 @@ public final class ListenerAllocator {
           facts.placement().getOrDefault(inputs.names().node(NodeRole.BROKER, broker), "");
       return facts.machines().stream()
           .filter(there -> there.name().equals(nodeName))
-          .flatMap(there -> there.addressPreferring(preferred).stream())
+          .flatMap(there -> KubernetesNodes.addressPreferring(there, preferred).stream())
           .findFirst()
           .<Advertised>map(
               host -> new Advertised.Known(new Endpoint(host, port), AddressSource.MACHINE_ADDRESS))

@@ -4,6 +4,7 @@ import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.facts.MachineFacts.State;
 import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.internal.layout.Racks;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NodeAddressType;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class NodeAddresses {
             all,
             node ->
                 NodeSelection.matches(kafka.placement(), node.labels())
-                    && node.admits(kafka.placement().tolerations()))
+                    && KubernetesNodes.admits(node, kafka.placement().tolerations()))
         .forEach(host -> uses.put(host, 0));
     kept.forEach(host -> host.ifPresent(there -> uses.computeIfPresent(there, (any, n) -> n + 1)));
     List<String> hosts = new ArrayList<>();
@@ -126,7 +127,7 @@ public final class NodeAddresses {
         .map(kind ->
             kubernetesNodes.stream()
                 .filter(node -> node.state() == State.READY)
-                .flatMap(node -> node.address(kind).stream())
+                .flatMap(node -> KubernetesNodes.address(node, kind).stream())
                 .toList())
         .filter(addresses -> !addresses.isEmpty())
         .findFirst()

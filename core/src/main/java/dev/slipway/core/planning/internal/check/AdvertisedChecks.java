@@ -5,6 +5,7 @@ import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.advice.Options;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
@@ -244,7 +245,7 @@ public final class AdvertisedChecks {
           List<String> without =
               facts.machines().stream()
                   .filter(node -> node.state() == MachineFacts.State.READY)
-                  .filter(node -> node.address(kind).isEmpty())
+                  .filter(node -> KubernetesNodes.address(node, kind).isEmpty())
                   .map(MachineFacts::name)
                   .toList();
           if (!without.isEmpty()) {
@@ -268,13 +269,13 @@ public final class AdvertisedChecks {
             problems.warning(
                 ProblemCode.NODE_NOT_READY,
                 place,
-                host + " of " + node.name() + ", which is " + node.state().words(),
+                host + " of " + node.name() + ", which is " + stateOf(node),
                 "A broker advertises "
                     + PrintableText.of(host)
                     + ", the address of Kubernetes node "
                     + PrintableText.of(node.name())
                     + ", which is "
-                    + node.state().words()
+                    + stateOf(node)
                     + ". The broker keeps this address as long as the node exists.",
                 "repair the node. If the node and the data on its disks are lost for good,"
                     + " delete its Node object and deploy again, which gives the broker another"
@@ -323,9 +324,7 @@ public final class AdvertisedChecks {
             ProblemCode.NODE_ADDRESS_UNKNOWN,
             place(listener) + ".host",
             listed(
-                kubernetesNodes.stream()
-                    .map(node -> node.name() + ": " + node.state().words())
-                    .toList()),
+                kubernetesNodes.stream().map(node -> node.name() + ": " + stateOf(node)).toList()),
             "a node that is ready, not cordoned, and has an address",
             "repair or uncordon a node, or set the host with "
                 + Option.HOST
@@ -412,4 +411,12 @@ public final class AdvertisedChecks {
   }
 
   private record SpecifiedValue(String place, String value) {}
+
+  private static String stateOf(MachineFacts node) {
+    return switch (node.state()) {
+      case READY -> "ready";
+      case CORDONED -> "cordoned";
+      case NOT_READY -> "not ready";
+    };
+  }
 }

@@ -43,13 +43,35 @@ public final class FeatureChecks {
             "The target "
                 + inputs.facts().target()
                 + " doesn't support "
-                + requested.feature.words()
+                + describe(requested.feature)
                 + ".",
             inputs.facts() instanceof LoopbackFacts
                 ? embeddedFix(requested.feature)
                 : "remove the option, or choose another target");
       }
     }
+  }
+
+  /** Returns the name of a feature for messages. */
+  public static String describe(Feature feature) {
+    return switch (feature) {
+      case MESH -> "a mesh";
+      case NAMESPACES -> "namespaces";
+      case CLIENTS -> "client identities";
+      case PORTS -> "listener ports, since each node needs its own";
+      case IMAGES -> "container images";
+      case HEAP -> "heap sizes";
+      case RESOURCES -> "memory and CPU resources";
+      case VOLUMES -> "volumes";
+      case PLACEMENT -> "placement on Kubernetes nodes";
+      case METADATA -> "labels, annotations, environment variables and pull secrets";
+      case MONITORING -> "metrics, since nodes may share a JVM";
+      case SECURITY -> "TLS and permissions of users";
+      case EXISTING_ZOOKEEPER -> "an existing ZooKeeper";
+      case LAYOUT -> "names, folders, users, ports and labels of pods";
+      case SASL -> "passwords from a Secret";
+      case NETWORK_POLICIES -> "NetworkPolicies";
+    };
   }
 
   private static String embeddedFix(Feature feature) {

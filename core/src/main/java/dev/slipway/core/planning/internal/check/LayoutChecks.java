@@ -1,7 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.advice.Options;
 import dev.slipway.core.internal.layout.NodeLayout;
@@ -183,13 +182,13 @@ final class LayoutChecks {
       port.number()
           .ifPresent(number -> {
             String other = numbers.putIfAbsent(number, "the port " + use);
-            if (other != null || !PortRange.UNPRIVILEGED.contains(number)) {
+            if (other != null || !PortChecks.UNPRIVILEGED.contains(number)) {
               reject(
                   role,
                   "ports[" + use + "].number",
                   number,
                   other == null
-                      ? PortRange.UNPRIVILEGED.toString()
+                      ? PortChecks.UNPRIVILEGED.toString()
                       : "another number than " + other,
                   "choose another port");
             }

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.internal.metric.ExporterRules;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.BooleanWords;
 import dev.slipway.core.internal.text.PrintableText;
@@ -8,7 +9,6 @@ import dev.slipway.core.internal.text.Secrets;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SaslSpec;
@@ -135,7 +135,7 @@ public final class MisreadValues {
       checkSettings("zookeeper", zookeeper.settings(), SettingsCatalog.zooKeeper());
     }
     SettingsCatalog ofBrokers = SettingsCatalog.kafkaBroker(version);
-    MigrationSpec.controllersOf(spec)
+    Migrations.controllersOf(spec)
         .ifPresent(kraft -> checkSettings("kraft", kraft.settings(), ofBrokers));
     checkSettings("kafka", spec.kafka().settings(), ofBrokers);
     for (TopicSpec topic : spec.kafka().topics()) {

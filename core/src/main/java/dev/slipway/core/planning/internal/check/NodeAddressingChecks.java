@@ -4,6 +4,7 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeSelection;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.AntiAffinity;
@@ -146,12 +147,13 @@ final class NodeAddressingChecks {
         facts.machines().stream()
             .filter(node -> node.state() == MachineFacts.State.READY)
             .filter(node ->
-                node.bears(labels)
+                KubernetesNodes.hasLabels(node, labels)
                     && NodeSelection.matches(inputs.spec().kafka().placement(), node.labels()))
             .toList();
     List<MachineFacts> fit =
         ready.stream()
-            .filter(node -> node.admits(inputs.spec().kafka().placement().tolerations()))
+            .filter(node ->
+                KubernetesNodes.admits(node, inputs.spec().kafka().placement().tolerations()))
             .toList();
     if (fit.size() < inputs.brokers()) {
       problems.warning(

@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
 
 /** Checks the ports of listeners, and those to which external clients connect. */
 public final class PortChecks {
+  /** The range of ports that processes can use without special privileges. */
+  static final PortRange UNPRIVILEGED = new PortRange(1_024, 65_535);
+
   private final PlanningContext inputs;
   private final ProblemList problems;
 
@@ -52,7 +55,7 @@ public final class PortChecks {
       checks.checkClientPorts(
           needs ->
               needs.forwarded() ? needs.namedPorts(inputs.brokers()) : Collections.emptySortedSet(),
-          PortRange.UNPRIVILEGED,
+          UNPRIVILEGED,
           Set.of());
       checks.checkBootstrapPorts(listeners, facts);
       checks.checkProxies();
@@ -61,8 +64,7 @@ public final class PortChecks {
       checks.checkAliases(listeners);
       checks.checkFreeNodePorts(facts);
     } else {
-      checks.checkClientPorts(
-          needs -> needs.namedPorts(inputs.brokers()), PortRange.UNPRIVILEGED, Set.of());
+      checks.checkClientPorts(needs -> needs.namedPorts(inputs.brokers()), UNPRIVILEGED, Set.of());
       checks.checkLoopback(brokers);
     }
   }
@@ -156,12 +158,12 @@ public final class PortChecks {
   }
 
   private void take(Map<Integer, String> taken, String place, int port) {
-    if (!PortRange.UNPRIVILEGED.contains(port)) {
+    if (!UNPRIVILEGED.contains(port)) {
       problems.error(
           ProblemCode.PORT_OUT_OF_RANGE,
           place,
           port,
-          PortRange.UNPRIVILEGED + ", since brokers run without privileges",
+          UNPRIVILEGED + ", since brokers run without privileges",
           "choose another port, such as " + KubernetesPorts.FIRST_EXTERNAL);
     }
     String other = taken.putIfAbsent(port, place);

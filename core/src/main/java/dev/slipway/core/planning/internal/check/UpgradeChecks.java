@@ -3,6 +3,7 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.change.ChangedDefaults;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.BrokerPlan;
@@ -30,19 +31,20 @@ final class UpgradeChecks {
     if (inputs.facts() instanceof KubernetesFacts facts) {
       facts
           .metadataProtocol()
-          .or(() -> facts.deployed().flatMap(deployed -> BrokerProtocol.of(deployed.kafka())))
+          .or(() ->
+              facts.deployed().flatMap(deployed -> ProtocolSetting.effective(deployed.kafka())))
           .ifPresent(before -> compare(inputs.spec().kafka(), before, problems));
     }
   }
 
   private static void compare(KafkaSpec wanted, BrokerProtocol before, ProblemList problems) {
-    if (BrokerProtocol.of(wanted).filter(next -> next.compareTo(before) < 0).isEmpty()) {
+    if (ProtocolSetting.effective(wanted).filter(next -> next.compareTo(before) < 0).isEmpty()) {
       return;
     }
-    String held = wanted.settings().get(BrokerProtocol.SETTING);
+    String held = wanted.settings().get(ProtocolSetting.NAME);
     problems.error(
         ProblemCode.VERSION_BEFORE_DATA,
-        held == null ? "kafka.version" : "kafka.settings[" + BrokerProtocol.SETTING + "]",
+        held == null ? "kafka.version" : "kafka.settings[" + ProtocolSetting.NAME + "]",
         held == null ? wanted.version() : held,
         "Kafka can't be downgraded to "
             + PrintableText.of(held == null ? wanted.version() : held)

@@ -186,8 +186,7 @@ public final class VersionChecks {
             ? "leave the version out, or deploy on Kubernetes"
             : ofConfluent(version.specified)
                 .orElse(
-                    KafkaSpec.isSinceFour(version.specified)
-                            && !KafkaSpec.isSinceFour(version.there)
+                    Version.isSinceFour(version.specified) && !Version.isSinceFour(version.there)
                         ? "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, or "
                             + FROM_FOLDER
                         : "use the version " + version.there + ", or " + FROM_FOLDER));

@@ -6,6 +6,7 @@ import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.model.ClusterSpec;
@@ -18,7 +19,6 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshRules.Outsiders;
 import dev.slipway.core.model.MeshSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PortSpec.Use;
@@ -213,7 +213,7 @@ public record PlanningContext(
 
   /** Returns the specification of dedicated KRaft controllers; empty if there are none. */
   public Optional<KraftSpec> kraft() {
-    return MigrationSpec.controllersOf(spec);
+    return Migrations.controllersOf(spec);
   }
 
   /**

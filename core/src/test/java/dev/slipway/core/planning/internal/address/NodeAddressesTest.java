@@ -39,7 +39,9 @@ class NodeAddressesTest {
         Map.of(
             NodeAddressType.INTERNAL_IP, List.of(internal),
             NodeAddressType.EXTERNAL_IP, List.of(external)),
-        State.READY);
+        State.READY,
+        Map.of(),
+        List.of());
   }
 
   private static KubernetesFacts.Builder facts(MachineFacts... machines) {
@@ -80,6 +82,10 @@ class NodeAddressesTest {
     return Samples.problems(exposed(NODE_PORT), facts.build());
   }
 
+  private static MachineFacts inState(MachineFacts node, State state) {
+    return new MachineFacts(node.name(), node.addresses(), state, node.labels(), node.taints());
+  }
+
   private static MachineFacts labelled(MachineFacts node, String key, String value) {
     return new MachineFacts(
         node.name(), node.addresses(), node.state(), Map.of(key, value), List.of());
@@ -103,7 +109,7 @@ class NodeAddressesTest {
                 labelled(A, zone, "one"),
                 labelled(B, zone, "two"),
                 labelled(C, zone, "two"),
-                labelled(node("d", "10.0.0.4"), zone, "one").withState(State.CORDONED))
+                inState(labelled(node("d", "10.0.0.4"), zone, "one"), State.CORDONED))
             .placement("kafka-broker-0", "c")
             .placement("kafka-broker-1", "d")
             .placement("kafka-broker-2", "b");
@@ -114,9 +120,9 @@ class NodeAddressesTest {
 
   @Test
   void skipsCordonedAndNotReadyNodes() {
-    assertThat(hosts(facts(A, B.withState(State.NOT_READY), C.withState(State.CORDONED))))
+    assertThat(hosts(facts(A, inState(B, State.NOT_READY), inState(C, State.CORDONED))))
         .containsExactly("10.0.0.1", "10.0.0.1", "10.0.0.1");
-    assertThat(problems(facts(A.withState(State.NOT_READY), B.withState(State.CORDONED))))
+    assertThat(problems(facts(inState(A, State.NOT_READY), inState(B, State.CORDONED))))
         .singleElement()
         .satisfies(problem -> {
           assertThat(problem.code()).isEqualTo(ProblemCode.NODE_ADDRESS_UNKNOWN);
@@ -131,7 +137,7 @@ class NodeAddressesTest {
         .containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     KubernetesFacts.Builder degraded =
         running(
-            facts(first, A, B.withState(State.NOT_READY), C.withState(State.CORDONED)),
+            facts(first, A, inState(B, State.NOT_READY), inState(C, State.CORDONED)),
             "10.0.0.1",
             "10.0.0.2",
             "10.0.0.3");
@@ -159,7 +165,9 @@ class NodeAddressesTest {
         new MachineFacts(
             "a",
             Map.of(NodeAddressType.INTERNAL_IP, List.of("10.0.0.8", "10.0.0.1", "2001:db8::1")),
-            State.READY);
+            State.READY,
+            Map.of(),
+            List.of());
 
     assertThat(hosts(running(facts(multihomed), "10.0.0.1", "10.0.0.8", "2001:db8::1")))
         .containsExactly("10.0.0.1", "10.0.0.8", "2001:db8::1");
@@ -205,7 +213,7 @@ class NodeAddressesTest {
     KubernetesFacts.Builder mixed =
         running(
             facts(
-                A.withState(State.CORDONED),
+                inState(A, State.CORDONED),
                 MachineFacts.of("d", NodeAddressType.EXTERNAL_IP, "192.0.2.4")),
             "10.0.0.1",
             "10.0.0.2",

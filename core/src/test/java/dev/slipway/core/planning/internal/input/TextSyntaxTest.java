@@ -254,10 +254,12 @@ class TextSyntaxTest {
 
   @Test
   void includesEndsOfPortRange() {
-    assertThat(PortRange.NODE_PORTS.contains(29_999)).isFalse();
-    assertThat(PortRange.NODE_PORTS.contains(30_000)).isTrue();
-    assertThat(PortRange.NODE_PORTS.contains(32_767)).isTrue();
-    assertThat(PortRange.NODE_PORTS.contains(32_768)).isFalse();
+    PortRange range = new PortRange(30_000, 32_767);
+
+    assertThat(range.contains(29_999)).isFalse();
+    assertThat(range.contains(30_000)).isTrue();
+    assertThat(range.contains(32_767)).isTrue();
+    assertThat(range.contains(32_768)).isFalse();
   }
 
   @ParameterizedTest

@@ -5,7 +5,6 @@ import dev.slipway.admin.internal.request.Response;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.ClusterAdmin.FeatureChange;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.TimeLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +104,7 @@ final class Features {
     levels.forEach((feature, level) ->
         updates.put(feature, new FeatureUpdate(level, FeatureUpdate.UpgradeType.UPGRADE)));
     UpdateFeaturesOptions options =
-        new UpdateFeaturesOptions().validateOnly(rehearse).timeoutMs(TimeLimit.millis(timeout));
+        new UpdateFeaturesOptions().validateOnly(rehearse).timeoutMs(Deadline.toMillis(timeout));
     return Response.await(
         kafka.admin().updateFeatures(updates, options).all(), Deadline.exact(timeout));
   }

@@ -2,7 +2,6 @@ package dev.slipway.admin.internal.request;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.TimeLimit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,10 +35,10 @@ public final class ClientConfigs {
    * time on an overloaded machine, since one that times out starts again from the beginning.
    */
   public ClientConfigs(Door door, Deadline deadline) {
-    int share = TimeLimit.millis(deadline.limit()) / REQUESTS;
+    int share = Deadline.toMillis(deadline.limit()) / REQUESTS;
     int usual = Math.min(MAX_REQUEST_MILLIS, Math.max(MIN_REQUEST_MILLIS, share));
     this.door = door;
-    this.millis = Math.max(2 * MIN_REQUEST_MILLIS, TimeLimit.millis(deadline.maxLeft()));
+    this.millis = Math.max(2 * MIN_REQUEST_MILLIS, Deadline.toMillis(deadline.maxLeft()));
     this.shortestMillis = atPresentLoad(deadline, MIN_REQUEST_MILLIS);
     this.requestMillis =
         Math.min(Math.max(usual, millis / REQUESTS), atPresentLoad(deadline, usual));
@@ -47,7 +46,7 @@ public final class ClientConfigs {
   }
 
   private static int atPresentLoad(Deadline deadline, int millis) {
-    return TimeLimit.millis(deadline.atPresentLoad(Duration.ofMillis(millis)));
+    return Deadline.toMillis(deadline.atPresentLoad(Duration.ofMillis(millis)));
   }
 
   /** Returns the configuration of an admin client. */

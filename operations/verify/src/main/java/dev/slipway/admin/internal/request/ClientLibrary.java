@@ -55,7 +55,11 @@ public final class ClientLibrary {
       result.getMethod("allTopicNames");
     } catch (NoSuchMethodException e) {
       throw new OldLibraryException(
-          "org.apache.kafka:kafka-clients", version.get(), MIN_VERSION, place(result));
+          "org.apache.kafka:kafka-clients",
+          version.get(),
+          MIN_VERSION,
+          place(result),
+          "use a later version of the library, which may differ from the version of the brokers");
     }
   }
 

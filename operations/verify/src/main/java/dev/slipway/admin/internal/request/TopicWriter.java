@@ -1,7 +1,6 @@
 package dev.slipway.admin.internal.request;
 
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -346,7 +345,7 @@ public record TopicWriter(KafkaRequests kafka) {
     for (List<TopicPartition> batch : Batches.of(partitions)) {
       Deadline deadline = kafka.deadline();
       DescribeProducersOptions options =
-          new DescribeProducersOptions().timeoutMs(TimeLimit.millis(deadline.maxLeft()));
+          new DescribeProducersOptions().timeoutMs(Deadline.toMillis(deadline.maxLeft()));
       Response.await(kafka.admin().describeProducers(batch, options).all(), deadline)
           .get("the leaders of partitions don't respond");
     }

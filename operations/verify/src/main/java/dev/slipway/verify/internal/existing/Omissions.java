@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.existing;
 
+import dev.slipway.core.internal.finding.OmissionOrder;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.Omission;
@@ -70,7 +71,7 @@ public final class Omissions {
   }
 
   private List<Omission> ranked(Predicate<Omission> isListed) {
-    return Omission.ranked(
+    return OmissionOrder.ranked(
         names.entrySet().stream()
             .filter(line -> isListed.test(line.getKey()))
             .map(line -> withNames(line.getKey(), line.getValue()))

@@ -11,6 +11,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.settings.Setting;
 import dev.slipway.core.internal.settings.SettingsCatalog;
 import dev.slipway.core.internal.text.Secrets;
@@ -109,7 +110,7 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
 
   private Map<Integer, Map<String, SettingInForce>> read(Deadline deadline) {
     Set<String> names = names();
-    names.add(BrokerProtocol.SETTING);
+    names.add(ProtocolSetting.NAME);
     KafkaRequests limited = kafka.within(deadline);
     return new KafkaAdmin(limited)
         .settings(
@@ -203,7 +204,7 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
   private Optional<BrokerProtocol> version(
       int id, Map<String, SettingInForce> settings, Deadline deadline) {
     if (!plan.usesKraft(NodeRole.BROKER)) {
-      return Optional.ofNullable(settings.get(BrokerProtocol.SETTING))
+      return Optional.ofNullable(settings.get(ProtocolSetting.NAME))
           .filter(protocol -> protocol.inFile().isEmpty())
           .flatMap(protocol -> BrokerProtocol.of(protocol.value()));
     }

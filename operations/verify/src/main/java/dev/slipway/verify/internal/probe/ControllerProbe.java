@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.probe;
 
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.text.ControllerErrors;
 import dev.slipway.core.internal.text.Quantities;
@@ -23,7 +24,7 @@ final class ControllerProbe {
 
   ControllerProbe(ClusterPlan plan, Access access) {
     this.voters = plan.voters();
-    this.security = access.controllerSecurity(plan);
+    this.security = SecurityAccess.of(access).controllerSecurity(plan);
     this.access = access;
   }
 

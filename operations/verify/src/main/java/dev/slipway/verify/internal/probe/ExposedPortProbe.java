@@ -10,7 +10,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -63,7 +62,7 @@ final class ExposedPortProbe {
       } else {
         try (Socket socket = new Socket()) {
           socket.connect(
-              new InetSocketAddress(address.host(), address.port()), TimeLimit.millis(limit));
+              new InetSocketAddress(address.host(), address.port()), Deadline.toMillis(limit));
         }
       }
       return ProbeResult.passed(NAME, subject, begin.elapsed(), address.toString());

@@ -1,11 +1,12 @@
 package dev.slipway.verify.internal.probe;
 
+import dev.slipway.core.internal.probe.Plaintext;
+import dev.slipway.core.internal.probe.Plaintext.Met;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.Plaintext;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ final class NetworkPolicyProbe {
 
   static List<ProbeResult> run(String cluster, Access access, Deadline deadline) {
     Stopwatch begin = Stopwatch.start();
-    List<Plaintext> attempts = access.forbiddenPorts(deadline.left());
+    List<Plaintext> attempts = SecurityAccess.of(access).forbiddenPorts(deadline.left());
     Duration took = begin.elapsed();
     if (attempts.isEmpty()) {
       return List.of(

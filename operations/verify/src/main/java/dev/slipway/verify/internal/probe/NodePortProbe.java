@@ -10,7 +10,6 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -93,7 +92,7 @@ final class NodePortProbe {
       try (Socket socket = new Socket()) {
         socket.connect(
             new InetSocketAddress(address.host(), address.port()),
-            TimeLimit.millis(deadline.attemptLimit(ATTEMPT)));
+            Deadline.toMillis(deadline.attemptLimit(ATTEMPT)));
         return Optional.empty();
       } catch (UnknownHostException e) {
         // The other probes wait for DNS.

@@ -2,6 +2,7 @@ package dev.slipway.verify.internal.probe;
 
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.probe.SecuredAccess;
 import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
@@ -11,7 +12,6 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.SecuredAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,13 @@
 package dev.slipway.verify.internal.probe;
 
+import dev.slipway.core.internal.probe.Plaintext;
+import dev.slipway.core.internal.probe.Plaintext.Met;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.Plaintext;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class PlaintextProbe {
 
   List<ProbeResult> run(Deadline deadline) {
     Stopwatch begin = Stopwatch.start();
-    List<Plaintext> attempts = access.plaintext(deadline.left());
+    List<Plaintext> attempts = SecurityAccess.of(access).plaintext(deadline.left());
     return results(plan.name(), attempts, begin.elapsed());
   }
 

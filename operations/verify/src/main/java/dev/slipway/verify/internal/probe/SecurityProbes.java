@@ -6,6 +6,8 @@ import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.probe.SecuredAccess;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.protocol.SecurityRequests;
 import dev.slipway.core.internal.security.CredentialIssuer;
 import dev.slipway.core.internal.security.Credentials;
@@ -25,7 +27,6 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.SecuredAccess;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -68,11 +69,11 @@ final class SecurityProbes {
   }
 
   void begin(ProbeRunner tasks, Deadline deadline) {
-    if (access.secured().isEmpty()) {
+    if (SecurityAccess.of(access).secured().isEmpty()) {
       notes.add("authentication can't be checked from here");
       return;
     }
-    SecuredAccess secured = access.secured().get();
+    SecuredAccess secured = SecurityAccess.of(access).secured().get();
     new PasswordProbe(plan, secured, notes).begin(tasks, deadline);
     ClusterPlan cluster = plan.cluster();
     Map<String, Attempts> all = new LinkedHashMap<>();

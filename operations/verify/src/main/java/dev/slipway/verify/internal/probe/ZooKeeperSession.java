@@ -1,7 +1,7 @@
 package dev.slipway.verify.internal.probe;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,8 +26,8 @@ final class ZooKeeperSession {
   static boolean isRefused(Endpoint server, Duration timeout) throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(
-          new InetSocketAddress(server.host(), server.port()), TimeLimit.millis(timeout));
-      socket.setSoTimeout(TimeLimit.millis(timeout));
+          new InetSocketAddress(server.host(), server.port()), Deadline.toMillis(timeout));
+      socket.setSoTimeout(Deadline.toMillis(timeout));
       DataInputStream in = new DataInputStream(socket.getInputStream());
       // Protocol version, last transaction, timeout, session id, and an empty password.
       socket

@@ -2,12 +2,13 @@ package dev.slipway.verify.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.probe.Plaintext;
+import dev.slipway.core.internal.probe.Plaintext.Met;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.Plaintext;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.ProbeResult.Outcome;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NetworkPolicyProbeTest {
-  private record Attempts(List<Met> results) implements Access {
+  private record Attempts(List<Met> results) implements Access, SecurityAccess {
     @Override
     public Optional<Endpoint> server(int id) {
       return Optional.empty();

@@ -2,9 +2,9 @@ package dev.slipway.verify.internal.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.probe.Plaintext;
+import dev.slipway.core.internal.probe.Plaintext.Met;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.probe.Plaintext;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.ProbeResult.Outcome;
 import java.time.Duration;

@@ -71,7 +71,7 @@ public final class ServerCatalog {
   /** Returns the artifact with the other jars, if possible of the same major version. */
   private BundleDescriptor artifact(ServerFolder folder) throws IOException {
     return BundleDescriptor.find(
-        loader, KafkaSpec.isSinceFour(folder.version()) ? "4.0.0" : KafkaSpec.DEFAULT_VERSION);
+        loader, Version.isSinceFour(folder.version()) ? "4.0.0" : KafkaSpec.DEFAULT_VERSION);
   }
 
   private static ServerVersions versions(ServerFolder folder, BundleDescriptor artifact)
@@ -83,7 +83,7 @@ public final class ServerCatalog {
     return new ServerVersions(
         folder.version() + "-" + QuickChecksum.of(jars.toString()),
         folder.version(),
-        KafkaSpec.isSinceFour(folder.version()) ? "none" : artifact.zookeeperVersion());
+        Version.isSinceFour(folder.version()) ? "none" : artifact.zookeeperVersion());
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.network;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.target.BrokerNetwork;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,7 +76,7 @@ public final class BrokerProxy implements BrokerNetwork, AutoCloseable {
 
   @Override
   public void delay(Duration time) {
-    set(new NetworkFault(false, false, TimeLimit.positive("delay", time)));
+    set(new NetworkFault(false, false, Deadline.requirePositive("delay", time)));
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.slipway.embedded.internal.network;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -98,7 +97,7 @@ final class ProxyConnection {
           .until(
               Duration.ofMillis(
                   Math.min(
-                      CHECK_INTERVAL.toMillis(), 1 + TimeLimit.millis(fault.get().delay()) / 10)),
+                      CHECK_INTERVAL.toMillis(), 1 + Deadline.toMillis(fault.get().delay()) / 10)),
               () -> age.elapsed().compareTo(fault.get().delay()) >= 0)) {
         break;
       }

@@ -3,7 +3,6 @@ package dev.slipway.embedded.internal.process;
 import dev.slipway.core.internal.configuration.RunSettings;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
@@ -180,7 +179,7 @@ public final class ServiceProcess implements AutoCloseable {
         (HttpURLConnection) URI.create(url() + path).toURL().openConnection(Proxy.NO_PROXY);
     try {
       connection.setRequestMethod(method);
-      connection.setReadTimeout(TimeLimit.millis(limit));
+      connection.setReadTimeout(Deadline.toMillis(limit));
       connection.setRequestProperty("Accept", "application/json");
       if (!json.isEmpty()) {
         connection.setDoOutput(true);

@@ -13,9 +13,9 @@ import static dev.slipway.kubernetes.internal.call.LeaseFields.split;
 
 import dev.slipway.core.internal.log.Loggers;
 import dev.slipway.core.internal.thread.DaemonThreads;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.MachineClock;
 import dev.slipway.core.internal.time.Stopwatch;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -224,7 +224,7 @@ final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
             resource()
                 .waitUntilCondition(
                     lease -> other(lease).isEmpty(),
-                    TimeLimit.millis(renewals.untilExpiry(other)),
+                    Deadline.toMillis(renewals.untilExpiry(other)),
                     TimeUnit.MILLISECONDS);
           } catch (KubernetesClientTimeoutException expired) {
             LOG.debug("The Lease of cluster {} has expired, or was renewed", cluster, expired);

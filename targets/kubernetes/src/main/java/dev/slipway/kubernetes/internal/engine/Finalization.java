@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
@@ -29,9 +29,10 @@ final class Finalization {
 
     return (usesKraft(next) && !usesKraft(current))
         || !next.migration().equals(current.migration())
-        || BrokerProtocol.of(current.kafka())
+        || ProtocolSetting.effective(current.kafka())
             .flatMap(before ->
-                BrokerProtocol.of(next.kafka()).filter(after -> after.compareTo(before) > 0))
+                ProtocolSetting.effective(next.kafka())
+                    .filter(after -> after.compareTo(before) > 0))
             .isPresent();
   }
 

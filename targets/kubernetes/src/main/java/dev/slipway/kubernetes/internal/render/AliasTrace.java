@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.render;
 
+import dev.slipway.core.internal.plan.ClientNamespaces;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -20,7 +21,7 @@ public final class AliasTrace {
   private AliasTrace() {}
 
   static List<HasMetadata> render(RenderContext context) {
-    return context.plan().clientNamespaces().stream()
+    return ClientNamespaces.of(context.plan()).stream()
         .map(namespace -> render(namespace, context))
         .toList();
   }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.render;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.plan.ClientNamespaces;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.render.Contributions.Part;
@@ -140,7 +141,7 @@ final class ContributionConflicts {
               + words(selector)
               + " are missing. Slipway needs them to find the object again.");
     }
-    Collection<String> namespaces = alias ? context.plan().clientNamespaces() : ownNamespaces();
+    Collection<String> namespaces = alias ? ClientNamespaces.of(context.plan()) : ownNamespaces();
     if (metadata.getNamespace() == null || !namespaces.contains(metadata.getNamespace())) {
       why.add(
           place

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.render;
 
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.probe.Plaintext.Met;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.render.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.render.image.Workload;
 import dev.slipway.kubernetes.internal.render.label.InternalLabels;

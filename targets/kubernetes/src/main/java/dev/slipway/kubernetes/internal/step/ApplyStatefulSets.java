@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import static java.util.stream.Collectors.partitioningBy;
 
+import dev.slipway.core.internal.plan.QuorumMembers;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -99,7 +100,8 @@ final class ApplyStatefulSets implements DeploymentStep {
     rollout.decommission().awaitTermination(rollout.access(), pods.watch());
     context.tracker().report("apply", "the StatefulSets are applied");
     RestartPods.awaitOthers(rollout);
-    if (rollout.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers()) {
+    if (rollout.plan().quorum() instanceof QuorumPlan.Kraft kraft
+        && QuorumMembers.areChanging(kraft)) {
       addControllers(kraft.voters().size(), rollout);
     }
   }

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.migration.MetadataInventory;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Step;
@@ -31,7 +31,7 @@ final class AwaitMigrationPhase implements DeploymentStep {
   public void run(Rollout rollout) {
     ClusterPlan plan = rollout.plan();
     ProgressTracker tracker = rollout.context().tracker();
-    MigrationSpec.phaseOf(plan.spec())
+    Migrations.phaseOf(plan.spec())
         .ifPresent(phase -> {
           if (plan.usesKraft(NodeRole.BROKER)) {
             // A controller that has lost its volume joins the quorum again.

@@ -3,9 +3,9 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.internal.progress.MigrationProgress;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -64,7 +64,7 @@ final class BeginMigrationPhase implements DeploymentStep {
           && consent
               .approved()
               .map(changes -> changes.hasAny(RiskCode.DELETED_CONTROLLER_VOLUMES))
-              .orElse(MigrationSpec.phaseOf(spec).equals(Optional.of(Phase.CONTROLLER_REMOVAL)));
+              .orElse(Migrations.phaseOf(spec).equals(Optional.of(Phase.CONTROLLER_REMOVAL)));
     }
     return Acceptance.of(KafkaWrite.Kind.ZNODES).covers(effect)
         && consent
@@ -77,7 +77,7 @@ final class BeginMigrationPhase implements DeploymentStep {
   public void run(Rollout rollout) {
     DeployContext context = rollout.context();
     ClusterPlan plan = rollout.plan();
-    Optional<Phase> phase = MigrationSpec.phaseOf(plan.spec());
+    Optional<Phase> phase = Migrations.phaseOf(plan.spec());
     if (phase.isEmpty()
         && rollout
             .difference()

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.admin.ClusterAdmin.FeatureChange;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -40,7 +41,7 @@ final class FinalizeUpgrade implements DeploymentStep {
   @Override
   public Work inspect(ClusterInspection cluster) {
     ClusterPlan goal = cluster.goal();
-    Optional<BrokerProtocol> next = BrokerProtocol.of(goal.spec().kafka());
+    Optional<BrokerProtocol> next = ProtocolSetting.effective(goal.spec().kafka());
     if (holds(cluster.context())
         || !(goal.quorum() instanceof QuorumPlan.Kraft)
         || next.isEmpty()) {
@@ -76,7 +77,9 @@ final class FinalizeUpgrade implements DeploymentStep {
         : recorded
             .map(FeatureVersion::version)
             .or(() ->
-                cluster.deployed().flatMap(before -> BrokerProtocol.of(before.spec().kafka())))
+                cluster
+                    .deployed()
+                    .flatMap(before -> ProtocolSetting.effective(before.spec().kafka())))
             .filter(used -> next.compareTo(used) > 0)
             .map(BrokerProtocol::toString);
   }
@@ -108,7 +111,7 @@ final class FinalizeUpgrade implements DeploymentStep {
     ProgressTracker tracker = rollout.context().tracker();
     StateStore notes = rollout.annotations();
     boolean holdsBeforeFinalizing = holds(rollout.context());
-    Optional<BrokerProtocol> specified = BrokerProtocol.of(plan.spec().kafka());
+    Optional<BrokerProtocol> specified = ProtocolSetting.effective(plan.spec().kafka());
     if (holdsBeforeFinalizing && notes.read(StateField.FEATURES).isEmpty()) {
       // The state of the cluster was deleted, and with it the record of its features.
       RunningVersions.unfinalized(plan, admin, false)
@@ -160,14 +163,14 @@ final class FinalizeUpgrade implements DeploymentStep {
         plan.spec().migration().isPresent()
             || (plan.quorum() instanceof QuorumPlan.Kraft
                 ? used.flatMap(features ->
-                        BrokerProtocol.of(kafka)
+                        ProtocolSetting.effective(kafka)
                             .filter(specified -> !specified.equals(features.version())))
                     .isPresent()
-                : !BrokerProtocol.of(kafka).equals(BrokerProtocol.of(kafka.version())));
+                : !ProtocolSetting.effective(kafka).equals(BrokerProtocol.of(kafka.version())));
     notes.write(StateField.HELD, holds && isUnfinalized);
   }
 
   private static Optional<FeatureVersion> features(ClusterSpec spec) {
-    return BrokerProtocol.of(spec.kafka()).map(FeatureVersion::enabled);
+    return ProtocolSetting.effective(spec.kafka()).map(FeatureVersion::enabled);
   }
 }

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -117,7 +117,7 @@ public record PodOperations(
     if (!plan.usesKraft(NodeRole.BROKER)
         && plan.spec().kafka().image().isPresent()
         && rollout.difference().changesImage()
-        && !plan.spec().kafka().settings().containsKey(BrokerProtocol.SETTING)) {
+        && !plan.spec().kafka().settings().containsKey(ProtocolSetting.NAME)) {
       rollout
           .context()
           .withBrokers(

@@ -2,6 +2,8 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.plan.QuorumMembers;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -306,7 +308,7 @@ final class RestartPods implements DeploymentStep {
         && rollout.desired().isLast()
         && plan.spec().migration().isEmpty()
         && !hasOwnOrder(rollout)
-        && !(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers())) {
+        && !(plan.quorum() instanceof QuorumPlan.Kraft kraft && QuorumMembers.areChanging(kraft))) {
       // New brokers have the new template, and show whether it works.
       brokers.stream().filter(rollout.difference().pods()::containsKey).forEach(pods::add);
     }
@@ -361,7 +363,7 @@ final class RestartPods implements DeploymentStep {
   }
 
   private static boolean haveLostControllers(Rollout rollout) {
-    return MigrationSpec.phaseOf(rollout.plan().spec())
+    return Migrations.phaseOf(rollout.plan().spec())
             .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
         && rollout.context().target().state().read(StateField.WITHOUT_CONTROLLERS);
   }

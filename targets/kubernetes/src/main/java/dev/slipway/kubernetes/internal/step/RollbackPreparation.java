@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.call.access.KubernetesAccess;
@@ -28,13 +28,13 @@ record RollbackPreparation(DeployContext context, ClusterSpec stored, StateStore
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   void prepare(Phase next, DesiredState desired) {
-    if (MigrationSpec.controllersOf(stored).isEmpty()) {
+    if (Migrations.controllersOf(stored).isEmpty()) {
       if (next == Phase.CONTROLLERS) {
         annotations.write(StateField.STORES_DIFFERED, false);
       }
       return;
     }
-    if (next == Phase.BROKER_ROLLBACK && MigrationSpec.controllersOf(desired.goal()).isEmpty()) {
+    if (next == Phase.BROKER_ROLLBACK && Migrations.controllersOf(desired.goal()).isEmpty()) {
       withStores(stores -> {
         stores.awaitRollback();
         return true;

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.plan.QuorumMembers;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -73,7 +74,7 @@ final class UpdateVoters implements DeploymentStep {
     ClusterPlan plan = difference.rendered().plan();
     Set<String> workloads =
         plan.workloads().stream().map(WorkloadPlan::name).collect(Collectors.toSet());
-    return plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers()
+    return plan.quorum() instanceof QuorumPlan.Kraft kraft && QuorumMembers.areChanging(kraft)
         ? difference
             .rendered()
             .filesOfNodes()

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.probe.Plaintext.Met;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.render.StrangerPod.Target;
 import dev.slipway.kubernetes.internal.render.label.InternalLabels;
 import dev.slipway.kubernetes.manifest.Labels;

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.plan.Advertised;
@@ -167,7 +168,7 @@ public record ExternalAddresses(KubernetesClient client, ClusterPlan plan) {
       Node node = client.nodes().withName(pod.getSpec().getNodeName()).get();
       return NodeReader.of(Stream.ofNullable(node).toList()).stream()
           .findAny()
-          .flatMap(facts -> facts.addressPreferring(preferred));
+          .flatMap(facts -> KubernetesNodes.addressPreferring(facts, preferred));
     } catch (KubernetesClientException e) {
       FactsReader.requireForbidden(e);
       return Optional.ofNullable(pod.getStatus().getHostIP());

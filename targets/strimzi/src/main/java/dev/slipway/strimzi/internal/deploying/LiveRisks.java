@@ -7,6 +7,7 @@ import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
@@ -142,7 +143,7 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
                         rated,
                         RiskContext.of(before, next)))
                 .orElseGet(() -> DeltaRisks.of(rated, RiskContext.UNKNOWN)));
-    Optional<BrokerProtocol> planned = BrokerProtocol.of(next.spec().kafka());
+    Optional<BrokerProtocol> planned = ProtocolSetting.effective(next.spec().kafka());
     Optional<BrokerProtocol> present =
         difference().observed().kafkaVersion().flatMap(BrokerProtocol::of);
     if (planned.isPresent() && present.isPresent() && present.get().compareTo(planned.get()) < 0) {

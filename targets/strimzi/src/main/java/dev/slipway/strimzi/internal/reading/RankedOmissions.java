@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.core.internal.finding.OmissionOrder;
 import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.problem.Omission;
 import dev.slipway.core.problem.Omission.Impact;
@@ -67,13 +68,13 @@ final class RankedOmissions {
 
   /** Returns all omissions, the worst first. */
   List<Omission> all() {
-    return Omission.ranked(all.stream().distinct().toList());
+    return OmissionOrder.ranked(all.stream().distinct().toList());
   }
 
   /** Returns the origin with the omissions that a client can notice; empty if there are none. */
   Optional<OriginSpec> origin() {
     OriginSpec.Builder origin = OriginSpec.builder();
-    Omission.ranked(stored).stream().map(Omission::text).distinct().forEach(origin::omission);
+    OmissionOrder.ranked(stored).stream().map(Omission::text).distinct().forEach(origin::omission);
     return stored.isEmpty() ? Optional.empty() : Optional.of(origin.build());
   }
 }

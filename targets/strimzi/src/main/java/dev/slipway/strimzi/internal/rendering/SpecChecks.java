@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.rendering;
 
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.text.Secrets;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -149,7 +150,7 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
   private void checkBrokers(KafkaSpec kafka) {
     checkNodes(NodeRole.BROKER, kafka);
     checkImage("kafka.image", kafka.image());
-    boolean isSinceFour = KafkaSpec.isSinceFour(kafka.version());
+    boolean isSinceFour = Version.isSinceFour(kafka.version());
     if (api == ApiVersion.V1
         && !isSinceFour
         && !kafka.version().equals(KafkaSpec.DEFAULT_VERSION)) {

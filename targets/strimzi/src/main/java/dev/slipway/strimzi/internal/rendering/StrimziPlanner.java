@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.rendering;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ConsumerLagSpec;
@@ -168,7 +169,7 @@ public final class StrimziPlanner {
       return spec;
     }
     String version = running.orElse(api.kafkaVersion());
-    if (!usesKraft(spec) && KafkaSpec.isSinceFour(version)) {
+    if (!usesKraft(spec) && Version.isSinceFour(version)) {
       version = KafkaSpec.DEFAULT_VERSION;
     }
     return spec.toBuilder().kafka(spec.kafka().toBuilder().version(version).build()).build();
@@ -436,7 +437,7 @@ public final class StrimziPlanner {
     }
     Optional<ConsumerLagSpec> lag = spec.monitoring().flatMap(MonitoringSpec::consumerLag);
     if (lag.isEmpty()) {
-      return new MonitoringPlan(targets, List.of(), false);
+      return new MonitoringPlan(targets, List.of(), false, Optional.empty());
     }
     String name = names.lagExporter();
     CompanionPlan exporter =
@@ -449,7 +450,7 @@ public final class StrimziPlanner {
             metricsPort());
     String job = exporter.role().word();
     targets.add(target(job, name, name, Objects.requireNonNull(proofs.get(job))));
-    return new MonitoringPlan(targets, List.of(exporter), false);
+    return new MonitoringPlan(targets, List.of(exporter), false, Optional.empty());
   }
 
   private static MetricsTarget target(String job, String name, String host, String proof) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.call.access;
 
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
@@ -131,7 +132,8 @@ final class ExposedPortAddresses {
             .orElse(NodeAddressType.EXTERNAL_DNS);
     try {
       return client.nodes().withField("metadata.name", nodeName).list().getItems().stream()
-          .flatMap(node -> NodeReader.of(node).addressPreferring(preferred).stream())
+          .flatMap(
+              node -> KubernetesNodes.addressPreferring(NodeReader.of(node), preferred).stream())
           .findFirst();
     } catch (KubernetesClientException e) {
       FactsReader.requireForbidden(e);

@@ -7,6 +7,9 @@ import dev.slipway.core.internal.plan.ListenerProtocol.MutualTls;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.internal.plan.UserPlan;
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.probe.Plaintext;
+import dev.slipway.core.internal.probe.SecuredAccess;
+import dev.slipway.core.internal.probe.SecurityAccess;
 import dev.slipway.core.internal.protocol.ControllerLook;
 import dev.slipway.core.internal.security.Credentials;
 import dev.slipway.core.internal.write.KafkaAdmission;
@@ -24,8 +27,6 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.Plaintext;
-import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.call.credential.CredentialStore;
@@ -58,7 +59,12 @@ import java.util.Optional;
  * ports are opened when they are first needed, or by {@link #openNamedPorts}.
  */
 public final class KubernetesAccess
-    implements Access, SecuredAccess, BrokerSecurity.Source, KafkaAdmission.Source, AutoCloseable {
+    implements Access,
+        SecurityAccess,
+        SecuredAccess,
+        BrokerSecurity.Source,
+        KafkaAdmission.Source,
+        AutoCloseable {
 
   private final TargetContext target;
   private volatile ClusterPlan plan;

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.call.access;
 
+import dev.slipway.core.internal.probe.Plaintext;
+import dev.slipway.core.internal.probe.Plaintext.Met;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.Plaintext;
-import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.call.pods.PodHealth;
 import dev.slipway.kubernetes.internal.call.session.ApiServerError;
 import dev.slipway.kubernetes.internal.call.session.Ownership;

@@ -1,11 +1,11 @@
 package dev.slipway.kubernetes.internal.call.consent;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.plan.AclPlan;
 import dev.slipway.core.internal.plan.UserPlan;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.ClusterSpec;
@@ -153,7 +153,7 @@ public final class RequestedChanges {
     return List.of(
         spec.kafka().version(),
         spec.kafka().image(),
-        BrokerProtocol.of(spec.kafka()),
+        ProtocolSetting.effective(spec.kafka()),
         spec.quorum() instanceof KraftSpec,
         spec.migration());
   }

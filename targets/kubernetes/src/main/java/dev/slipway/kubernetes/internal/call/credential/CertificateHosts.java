@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.call.credential;
 
 import dev.slipway.core.internal.layout.NodeSelection;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.internal.plan.SecurityPlan;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.PlacementSpec;
@@ -90,7 +91,8 @@ record CertificateHosts(KubernetesClient client, SecurityPlan plan) {
     try {
       NodeList.read(client).stream()
           .filter(node -> NodeSelection.matches(placement, node.labels()))
-          .flatMap(node -> node.addressPreferring(NodeAddressType.INTERNAL_IP).stream())
+          .flatMap(
+              node -> KubernetesNodes.addressPreferring(node, NodeAddressType.INTERNAL_IP).stream())
           .forEach(addresses::add);
     } catch (KubernetesClientException e) {
       FactsReader.requireForbidden(e);

@@ -6,6 +6,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NodeAddressType;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +31,9 @@ public final class AssumedFacts {
                     "node",
                     Arrays.stream(NodeAddressType.values())
                         .collect(Collectors.toMap(type -> type, type -> List.of(ADDRESS))),
-                    MachineFacts.State.READY));
+                    MachineFacts.State.READY,
+                    Map.of(),
+                    List.of()));
     ClusterIds.initialMembers(spec)
         .ifPresent(members -> facts.clusterId(CLUSTER_ID).quorumMembers(members));
     return facts.build();

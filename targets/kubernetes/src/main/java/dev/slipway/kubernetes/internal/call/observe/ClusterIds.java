@@ -3,10 +3,10 @@ package dev.slipway.kubernetes.internal.call.observe;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.ClusterId;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
 import dev.slipway.kubernetes.internal.render.label.InternalLabels;
@@ -70,7 +70,7 @@ public final class ClusterIds {
    */
   public static OptionalInt initialMembers(ClusterSpec spec) {
     int controllers;
-    Optional<KraftSpec> dedicated = MigrationSpec.controllersOf(spec);
+    Optional<KraftSpec> dedicated = Migrations.controllersOf(spec);
     if (dedicated.isPresent()) {
       controllers = dedicated.get().controllers();
     } else if (spec.quorum() instanceof CombinedKraft) {

@@ -149,8 +149,9 @@ public final class FactsReader {
     ports.forEach(facts::listenerPort);
     facts.unqualifiedListeners(running.unqualifiedListeners());
     spec.mesh()
-        .ifPresent(
-            mesh -> MeshInspection.servedKinds(mesh, providers, client).forEach(facts::servedKind));
+        .ifPresent(mesh ->
+            MeshInspection.servedKinds(providers.of(mesh).kinds(), client)
+                .forEach(facts::servedKind));
     if (spec.monitoring().map(MonitoringSpec::operator).orElse(false)) {
       facts.prometheusOperator(
           MeshInspection.servedKinds(providers.monitoringKinds(), client).size()

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.call.write;
 
+import dev.slipway.core.internal.plan.ClientNamespaces;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public record Request(
     return new Request(
         purpose,
         steps,
-        namespaces.with(plan.spec(), plan.clientNamespaces()),
+        namespaces.with(plan.spec(), ClientNamespaces.of(plan)),
         scope,
         consent,
         handChanges);

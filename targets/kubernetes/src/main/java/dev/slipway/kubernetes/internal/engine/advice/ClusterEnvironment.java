@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.engine.advice;
 
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.kubernetes.mesh.Visible;
 import java.util.List;
@@ -47,6 +48,8 @@ record ClusterEnvironment(
   }
 
   private static List<String> addresses(List<MachineFacts> kubernetesNodes, NodeAddressType kind) {
-    return kubernetesNodes.stream().flatMap(node -> node.address(kind).stream()).toList();
+    return kubernetesNodes.stream()
+        .flatMap(node -> KubernetesNodes.address(node, kind).stream())
+        .toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.machine.KubernetesNodes;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;
@@ -259,9 +260,9 @@ final class ExposureAdvisor {
           site.kubernetesNodes().value().stream()
               .flatMap(List::stream)
               .filter(node ->
-                  node.bears(labels)
+                  KubernetesNodes.hasLabels(node, labels)
                       && NodeSelection.matches(spec.kafka().placement(), node.labels()))
-              .filter(node -> node.admits(spec.kafka().placement().tolerations()))
+              .filter(node -> KubernetesNodes.admits(node, spec.kafka().placement().tolerations()))
               .count();
       String seen =
           "brokers can run on "

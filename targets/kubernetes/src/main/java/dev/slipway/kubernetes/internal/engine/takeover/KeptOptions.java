@@ -4,6 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.listener.ListenerNeeds;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.internal.text.PrintableText;
 import dev.slipway.core.internal.version.Version;
@@ -109,12 +110,12 @@ final class KeptOptions {
           "use the version of inspect().spec()");
     }
     Optional<BrokerProtocol> running = foreign.protocol().flatMap(BrokerProtocol::of);
-    if (kafka.settings().containsKey(BrokerProtocol.SETTING)
+    if (kafka.settings().containsKey(ProtocolSetting.NAME)
         && running.isPresent()
-        && !BrokerProtocol.of(kafka).equals(running)) {
+        && !ProtocolSetting.effective(kafka).equals(running)) {
       add(
-          "kafka.settings[" + BrokerProtocol.SETTING + "]",
-          kafka.settings().get(BrokerProtocol.SETTING),
+          "kafka.settings[" + ProtocolSetting.NAME + "]",
+          kafka.settings().get(ProtocolSetting.NAME),
           running.get() + ", the protocol of the running brokers",
           "change this setting after finish()");
     }

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.engine.takeover;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.call.session.Ownership;
@@ -73,7 +73,7 @@ public final class ObjectEdits {
     writer.delete(there, DeletionPropagation.ORPHAN);
     try {
       set.waitUntilCondition(
-          Objects::isNull, TimeLimit.millis(tracker.left()), TimeUnit.MILLISECONDS);
+          Objects::isNull, Deadline.toMillis(tracker.left()), TimeUnit.MILLISECONDS);
     } catch (KubernetesClientTimeoutException e) {
       throw new NotReadyException(
           FailureCode.TIMED_OUT,

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.engine.takeover;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -235,7 +235,7 @@ public final class Takeover {
         });
     ClusterDeployer.deploy(
             state.holdsProtocol()
-                ? MigrationCopies.withoutSetting(deployed, BrokerProtocol.SETTING)
+                ? MigrationCopies.withoutSetting(deployed, ProtocolSetting.NAME)
                 : deployed,
             TargetContext.of(options, ClusterRef.of(deployed)))
         .close();

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.engine.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
@@ -56,10 +57,11 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
         foreign
             .protocol()
             .flatMap(BrokerProtocol::of)
-            .filter(running -> !BrokerProtocol.of(spec.kafka()).equals(Optional.of(running)))
+            .filter(
+                running -> !ProtocolSetting.effective(spec.kafka()).equals(Optional.of(running)))
             .map(running ->
                 spec.toBuilder()
-                    .kafka(kafka -> kafka.setting(BrokerProtocol.SETTING, running.toString()))
+                    .kafka(kafka -> kafka.setting(ProtocolSetting.NAME, running.toString()))
                     .build())
             .orElse(spec);
     return new TakeoverPlan(

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.render.image;
 
+import dev.slipway.core.internal.machine.NodeAddressVariable;
 import dev.slipway.core.plan.AddressSource;
-import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
@@ -192,7 +192,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
   public Map<String, Variable.Field> fields() {
     Map<String, Variable.Field> fields = new TreeMap<>();
     if (readsNodeAddress) {
-      fields.put(Advertised.OfMachine.VARIABLE, new Variable.Field("status.hostIP"));
+      fields.put(NodeAddressVariable.NAME, new Variable.Field("status.hostIP"));
     }
     RackLookup.label(workload).map(RackLookup::fields).ifPresent(fields::putAll);
     return fields;

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.render.image;
 
-import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ record KafkaLogging(String file, String text, String property) {
               + "\"message\":\"%enc{%m}{JSON}\",\"exception\":\"%enc{%ex}{JSON}\"}%n");
 
   static KafkaLogging of(String version) {
-    return KafkaSpec.isSinceFour(version) ? LOG4J_2 : LOG4J_1;
+    return Version.isSinceFour(version) ? LOG4J_2 : LOG4J_1;
   }
 
   boolean isLog4j1() {

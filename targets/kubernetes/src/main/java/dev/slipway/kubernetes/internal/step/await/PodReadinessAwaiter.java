@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step.await;
 
+import dev.slipway.core.internal.plan.QuorumMembers;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -99,7 +100,7 @@ public final class PodReadinessAwaiter {
     return nodes.role() == NodeRole.CONTROLLER
         && plan.quorum() instanceof QuorumPlan.Kraft kraft
         && kraft.canChange()
-        && !kraft.awaitsMembers()
+        && !QuorumMembers.areChanging(kraft)
         && Optional.ofNullable(pods.get(name)).filter(PodHealth::runs).isPresent()
         && nodes.nodes().stream().filter(node -> serves(node.name())).count()
             >= nodes.minAvailable()

@@ -1,7 +1,8 @@
 package dev.slipway.kubernetes.internal.step.planning;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.copy.MigrationCopies;
+import dev.slipway.core.internal.quorum.Migrations;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
@@ -67,11 +68,11 @@ public final class LastStage {
         "servers",
         ZooKeeperResizer.number(spec).map(String::valueOf).orElse(""),
         "protocol",
-        spec.kafka().settings().getOrDefault(BrokerProtocol.SETTING, "").strip(),
+        spec.kafka().settings().getOrDefault(ProtocolSetting.NAME, "").strip(),
         "security",
         spec.security().map(security -> String.valueOf(security.migrationStage())).orElse(""),
         "migration",
-        MigrationSpec.phaseOf(spec)
+        Migrations.phaseOf(spec)
             .map(Enum::name)
             .orElse(spec.quorum() instanceof KraftSpec ? "kraft" : ""));
   }
@@ -91,10 +92,8 @@ public final class LastStage {
           value.isEmpty() ? spec : ZooKeeperResizer.with(Integer.parseInt(value), spec);
       case "protocol" ->
           value.isEmpty()
-              ? MigrationCopies.withoutSetting(spec, BrokerProtocol.SETTING)
-              : spec.toBuilder()
-                  .kafka(kafka -> kafka.setting(BrokerProtocol.SETTING, value))
-                  .build();
+              ? MigrationCopies.withoutSetting(spec, ProtocolSetting.NAME)
+              : spec.toBuilder().kafka(kafka -> kafka.setting(ProtocolSetting.NAME, value)).build();
       case "security" ->
           value.isEmpty()
               ? MigrationCopies.withoutSecurity(spec)

@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.step.planning;
 
 import dev.slipway.core.internal.layout.NodeStorage;
 import dev.slipway.core.internal.migration.KraftMigration;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
@@ -29,7 +29,7 @@ final class MigrationChanges {
 
   /** Returns the stage that deploys a specification with a phase, or the result of a migration. */
   static Stage stage(ClusterSpec spec) {
-    Optional<Phase> phase = MigrationSpec.phaseOf(spec);
+    Optional<Phase> phase = Migrations.phaseOf(spec);
     return new Stage(
         any -> spec,
         of(spec),
@@ -77,7 +77,7 @@ final class MigrationChanges {
 
   /** Returns the step of the phase of a specification; empty if it has none. */
   static List<ChangeStep> of(ClusterSpec stage) {
-    return MigrationSpec.phaseOf(stage).stream()
+    return Migrations.phaseOf(stage).stream()
         .map(phase -> new ChangeStep(Step.Kind.MIGRATE, phase.name(), changes(phase, stage)))
         .toList();
   }

@@ -5,9 +5,9 @@ import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.migration.KraftMigration;
 import dev.slipway.core.internal.migration.RehearsalRunner;
 import dev.slipway.core.internal.migration.ZooKeeperMetadata;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
@@ -83,7 +83,7 @@ public final class MigrationPlanner implements StagedChange {
         .flatMap(migration ->
             !migration.rollsBack() && isFinalized()
                 ? Stream.of(MigrationChanges.afterFinalization(migration))
-                : remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf)).stream()
+                : remaining(migration, facts, completed.flatMap(Migrations::phaseOf)).stream()
                     .map(MigrationChanges::stage))
         .toList();
   }
@@ -93,13 +93,13 @@ public final class MigrationPlanner implements StagedChange {
     ClusterSpec deployed = migration.deployed();
     List<ClusterSpec> stages = new ArrayList<>(migration.stages());
     if (stages.size() > 1
-        && completed.equals(MigrationSpec.phaseOf(deployed))
-        && completed.equals(MigrationSpec.phaseOf(stages.get(0)))) {
+        && completed.equals(Migrations.phaseOf(deployed))
+        && completed.equals(Migrations.phaseOf(stages.get(0)))) {
       stages.remove(0);
     }
     List<Problem> problems = new ArrayList<>(migration.problems(facts));
-    if (MigrationSpec.controllersOf(deployed).isEmpty()
-        && MigrationSpec.controllersOf(stages.get(0)).isPresent()) {
+    if (Migrations.controllersOf(deployed).isEmpty()
+        && Migrations.controllersOf(stages.get(0)).isPresent()) {
       ZooKeeperMetadata metadata = metadata(deployed);
       problems.addAll(problems(deployed, metadata));
       reader.adopt(metadata.clusterId());
@@ -109,7 +109,7 @@ public final class MigrationPlanner implements StagedChange {
     }
     if (target.options().transition().discardsDifferences()
         && migration.rollsBack()
-        && MigrationSpec.phaseOf(stages.get(0)).equals(Optional.of(Phase.BROKER_ROLLBACK))) {
+        && Migrations.phaseOf(stages.get(0)).equals(Optional.of(Phase.BROKER_ROLLBACK))) {
       controllersServe = controllersServe.or(() -> Optional.of(controllersServe(deployed)));
       if (skipsBrokerRollback()) {
         stages.remove(0);

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.step.planning;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.image.KafkaImage;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KafkaSpec;
@@ -33,9 +34,9 @@ final class Upgrade implements StagedChange {
     if (wanted.quorum() instanceof KraftSpec || wanted.quorum() instanceof CombinedKraft) {
       return wanted;
     }
-    Optional<BrokerProtocol> next = BrokerProtocol.of(wanted.kafka());
+    Optional<BrokerProtocol> next = ProtocolSetting.effective(wanted.kafka());
     return deployed
-        .flatMap(before -> BrokerProtocol.of(before.kafka()))
+        .flatMap(before -> ProtocolSetting.effective(before.kafka()))
         .filter(before -> next.isPresent() && before.compareTo(next.get()) < 0)
         .map(before -> withProtocol(wanted, before))
         .orElse(wanted);
@@ -45,7 +46,7 @@ final class Upgrade implements StagedChange {
    * Keeps brokers with ZooKeeper at the specified protocol if they get an image of a later version.
    */
   static ClusterSpec withSpecifiedProtocol(ClusterSpec wanted, Optional<ClusterSpec> deployed) {
-    Optional<BrokerProtocol> specified = BrokerProtocol.of(wanted.kafka());
+    Optional<BrokerProtocol> specified = ProtocolSetting.effective(wanted.kafka());
     boolean wouldRise =
         !(wanted.quorum() instanceof KraftSpec || wanted.quorum() instanceof CombinedKraft)
             && exceedsProtocol(wanted.kafka())
@@ -54,19 +55,19 @@ final class Upgrade implements StagedChange {
   }
 
   private static boolean exceedsProtocol(KafkaSpec kafka) {
-    return !kafka.settings().containsKey(BrokerProtocol.SETTING)
+    return !kafka.settings().containsKey(ProtocolSetting.NAME)
         && kafka
             .image()
             .flatMap(KafkaImage::version)
             .flatMap(tagged ->
-                BrokerProtocol.of(kafka).filter(specified -> specified.compareTo(tagged) < 0))
+                ProtocolSetting.effective(kafka)
+                    .filter(specified -> specified.compareTo(tagged) < 0))
             .isPresent();
   }
 
   private static ClusterSpec withProtocol(ClusterSpec spec, BrokerProtocol protocol) {
     return spec.toBuilder()
-        .kafka(
-            spec.kafka().toBuilder().setting(BrokerProtocol.SETTING, protocol.toString()).build())
+        .kafka(spec.kafka().toBuilder().setting(ProtocolSetting.NAME, protocol.toString()).build())
         .build();
   }
 

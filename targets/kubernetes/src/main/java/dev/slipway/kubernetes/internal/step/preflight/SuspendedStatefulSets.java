@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step.preflight;
 
 import dev.slipway.core.internal.layout.NodeStorage;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
@@ -91,7 +91,7 @@ public final class SuspendedStatefulSets {
       return List.of(servers.servers(), NodeStorage.of(servers));
     }
     if (role == NodeRole.CONTROLLER) {
-      return MigrationSpec.controllersOf(spec)
+      return Migrations.controllersOf(spec)
           .map(controllers ->
               List.<Object>of(controllers.controllers(), NodeStorage.of(controllers)))
           .orElse(List.of());

@@ -5,7 +5,6 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.KafkaRequestException;
 import dev.slipway.core.problem.NotReadyException;
@@ -96,7 +95,7 @@ public record RollbackRestart(
     try {
       pod.waitUntilCondition(
           there -> there != null && PodHealth.isReady(there),
-          TimeLimit.millis(tracker.left()),
+          Deadline.toMillis(tracker.left()),
           TimeUnit.MILLISECONDS);
     } catch (KubernetesClientTimeoutException e) {
       throw stuck(

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step.setting;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -23,7 +24,7 @@ public final class RunningVersions {
    */
   public static Optional<BrokerProtocol> unfinalized(
       ClusterPlan plan, ClusterAdmin admin, boolean changesImage) {
-    return BrokerProtocol.of(plan.spec().kafka())
+    return ProtocolSetting.effective(plan.spec().kafka())
         .filter(specified -> plan.quorum() instanceof QuorumPlan.Kraft)
         .flatMap(specified ->
             admin.versions().filter(now -> VersionRules.finalizes(specified, now, changesImage)))
@@ -52,7 +53,7 @@ public final class RunningVersions {
   private static Map<Integer, BrokerProtocol> protocols(ClusterAdmin admin) {
     Map<Integer, BrokerProtocol> protocols = new TreeMap<>();
     admin
-        .settings(Set.of(BrokerProtocol.SETTING), admin.racks().keySet())
+        .settings(Set.of(ProtocolSetting.NAME), admin.racks().keySet())
         .forEach((id, settings) ->
             settings
                 .values()

@@ -6,6 +6,7 @@ import dev.slipway.core.internal.admin.ClusterAdmin.SettingInForce;
 import dev.slipway.core.internal.advice.Option;
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.image.KafkaImage;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -45,7 +46,7 @@ final class VersionRules {
    */
   static void requireSpecifiedProtocol(
       ClusterPlan plan, int next, Map<Integer, BrokerProtocol> protocols) {
-    Optional<BrokerProtocol> specified = BrokerProtocol.of(plan.spec().kafka());
+    Optional<BrokerProtocol> specified = ProtocolSetting.effective(plan.spec().kafka());
     protocols.forEach((id, protocol) -> {
       if (protocol.compareTo(protocols.getOrDefault(next, protocol)) > 0
           && protocol.compareTo(specified.orElse(protocol)) > 0) {

@@ -7,10 +7,10 @@ import static dev.slipway.kubernetes.internal.step.difference.TestClusters.with;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.plan.AclPlan;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
@@ -346,7 +346,7 @@ class RequestedChangesTest {
                 to(with(SPEC, kafka -> kafka.version("4.3.1"))),
                 to(with(SPEC, kafka -> kafka.image("example.com/kafka:1"))),
                 between(
-                    servers, with(servers, kafka -> kafka.setting(BrokerProtocol.SETTING, "3.8"))),
+                    servers, with(servers, kafka -> kafka.setting(ProtocolSetting.NAME, "3.8"))),
                 between(servers, with(kraft(1, 1), kafka -> kafka.version("3.9.1"))),
                 between(servers, migrating),
                 RequestedChanges.of(

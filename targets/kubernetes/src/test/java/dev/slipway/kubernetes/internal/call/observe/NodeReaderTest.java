@@ -51,11 +51,13 @@ class NodeReaderTest {
                 Map.of(
                     NodeAddressType.INTERNAL_IP, List.of("10.0.0.1", "2001:db8::1"),
                     NodeAddressType.HOSTNAME, List.of("node1")),
-                State.READY));
+                State.READY,
+                Map.of(),
+                List.of()));
     assertThat(
             NodeReader.of(
                 new NodeBuilder(nodeWithReadyStatus("True").build()).withStatus(null).build()))
-        .isEqualTo(new MachineFacts("node1", Map.of(), State.NOT_READY));
+        .isEqualTo(new MachineFacts("node1", Map.of(), State.NOT_READY, Map.of(), List.of()));
   }
 
   @ParameterizedTest

@@ -253,7 +253,9 @@ class ExposureAdvisorTest {
                         Map.of(
                             NodeAddressType.EXTERNAL_IP, List.of("192.0.2." + i),
                             NodeAddressType.INTERNAL_IP, List.of("10.0.0." + i)),
-                        MachineFacts.State.READY))
+                        MachineFacts.State.READY,
+                        Map.of(),
+                        List.of()))
                 .toList());
     environment.reachableAddresses = Set.of("192.0.2.1");
 

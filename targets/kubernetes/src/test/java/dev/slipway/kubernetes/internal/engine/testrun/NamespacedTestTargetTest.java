@@ -100,7 +100,7 @@ class NamespacedTestTargetTest {
 
     try (TestTarget target =
         NamespacedTestTarget.open(newClient(), slow, new Run(), Duration.ofMillis(100))) {
-      assertThatThrownBy(() -> target.deploy(new TestTarget.Request(spec, false, isReused)))
+      assertThatThrownBy(() -> target.deploy(new TestTarget.Request(spec, false, isReused, false)))
           .isInstanceOf(CancellationException.class);
     }
     assertThat(read(other).getAnnotations()).containsEntry(NamespaceUse.USED, OLD);

@@ -2,11 +2,11 @@ package dev.slipway.kubernetes.internal.step.difference;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.internal.quorum.Migrations;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
@@ -94,7 +94,7 @@ public final class TestClusters {
   private static int members(ClusterSpec spec) {
     return spec.kafka().version().startsWith("3.8")
         ? 0
-        : MigrationSpec.controllersOf(spec)
+        : Migrations.controllersOf(spec)
             .map(KraftSpec::controllers)
             .orElse(spec.quorum() instanceof CombinedKraft ? spec.kafka().brokers() : 0);
   }

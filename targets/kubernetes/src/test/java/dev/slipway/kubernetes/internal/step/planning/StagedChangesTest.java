@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.step.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.settings.ProtocolSetting;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SecuritySpec;
 import java.util.List;
@@ -41,7 +41,7 @@ class StagedChangesTest {
   }
 
   private static ClusterSpec withOldProtocol(ClusterSpec spec) {
-    return spec.toBuilder().kafka(kafka -> kafka.setting(BrokerProtocol.SETTING, "3.8")).build();
+    return spec.toBuilder().kafka(kafka -> kafka.setting(ProtocolSetting.NAME, "3.8")).build();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.slipway.core.probe;
+package dev.slipway.core.internal.probe;
 
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
