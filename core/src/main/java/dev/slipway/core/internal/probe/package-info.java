@@ -7,7 +7,6 @@
       "dev.slipway.admin.*",
       "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
-      "dev.slipway.node.*",
       "dev.slipway.verify.*"
     })
 @NullMarked

@@ -1,7 +1,12 @@
 /** The metadata quorum of a cluster while it changes. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.dsl.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
+    consumers = {
+      "dev.slipway.dsl.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.page.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.quorum;
 
