@@ -10,7 +10,7 @@ import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.planning.Planner;
 
 /**
- * An example of brokers with one NodePort each, described in {@code docs/exposures.md}. It prints
+ * An example of brokers with one NodePort each, described in {@code docs/nodeports.md}. It prints
  * the plan for the Kubernetes node of a minikube, with the addresses that each broker advertises.
  */
 public final class PrintNodePortPlan {

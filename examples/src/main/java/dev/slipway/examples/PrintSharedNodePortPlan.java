@@ -9,7 +9,7 @@ import dev.slipway.core.planning.Planner;
 
 /**
  * An example of brokers that share one NodePort, each on its own Kubernetes node, described in
- * {@code docs/exposures.md}. It prints the plan with the addresses that each broker advertises.
+ * {@code docs/nodeports.md}. It prints the plan with the addresses that each broker advertises.
  */
 public final class PrintSharedNodePortPlan {
   private PrintSharedNodePortPlan() {}

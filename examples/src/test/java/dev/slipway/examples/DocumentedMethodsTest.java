@@ -41,7 +41,7 @@ class DocumentedMethodsTest {
         Arguments.of(ResourcesSpec.Builder.class, SPECIFICATION, "## Nodes"),
         Arguments.of(PlacementSpec.Builder.class, SPECIFICATION, "### Placement"),
         Arguments.of(PodSpec.Builder.class, SPECIFICATION, "### Pods"),
-        Arguments.of(UserSpec.Builder.class, "security.md", "## Users and permissions"));
+        Arguments.of(UserSpec.Builder.class, "users-and-acls.md", "## Options of a user"));
   }
 
   @ParameterizedTest

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  *
  * <p>Addresses are assigned after the Services are created, and brokers start without them. With
  * {@link #hostTemplate} or {@link #hosts}, brokers advertise DNS names from their start instead.
- * {@code docs/exposures.md} describes both cases.
+ * {@code docs/load-balancers.md} describes both cases.
  *
  * <p>If no port is specified, broker 0 has the listener's port and the other brokers the next ones.
  * The ports must differ if load balancers use the addresses of the Kubernetes nodes, as in k3s, or

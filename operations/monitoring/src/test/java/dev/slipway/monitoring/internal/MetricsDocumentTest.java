@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * rewrites the list.
  */
 class MetricsDocumentTest {
-  private static final Path PAGE = Path.of("../../docs/monitoring.md");
+  private static final Path PAGE = Path.of("../../docs/metrics.md");
   private static final String HEAD = "| metric | meaning |\n|---|---|\n";
 
   @Test

@@ -56,7 +56,7 @@ class TokensTest {
   @Test
   void documentedClientWorksWithDocumentedLibraries(@TempDir Path folder) throws Exception {
     String section =
-        Files.readString(Path.of("../../docs/security.md"))
+        Files.readString(Path.of("../../docs/service-account-tokens.md"))
             .split("```properties\n", -1)[1]
             .split("\n## ", -1)[0];
     List<String> artifacts = new ArrayList<>(List.of("kafka-clients", "slf4j-api"));

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the advice for Kubernetes clusters of different distributions. */
 class ExposureAdvisorTest {
-  private static final Path DOCUMENTATION = Path.of("../../docs/exposures.md");
+  private static final Path DOCUMENTATION = Path.of("../../docs/check-exposures.md");
   private static final String NODE_PORT = "nodePortPerBroker()";
   private static final String HOST_PORT = "hostPort()";
   private static final String SHARED_NODE_PORT = "sharedNodePort()";
