@@ -52,6 +52,18 @@ record Snippet(String place, String code, boolean isJavadoc) {
     }
   }
 
+  /** Compiles and runs the statements, and returns the value of one of their variables. */
+  Object evaluate(String variable, Path folder) throws Exception {
+    String program =
+        "%spublic class %s {%npublic static Object run() throws Exception {%n%sreturn %s;}}"
+            .formatted(lines(true), CLASS, lines(false), variable);
+    new Snippet(place, program, false).compile(folder);
+    URL[] classPath = {folder.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(classPath, Snippet.class.getClassLoader())) {
+      return loader.loadClass(CLASS).getMethod("run").invoke(null);
+    }
+  }
+
   /** Checks whether the code is part of a test class. */
   boolean hasTests() {
     return code.contains("@Test");
