@@ -47,7 +47,7 @@ class DocumentedMethodsTest {
         Arguments.of(ResourcesSpec.Builder.class, NODES, "## Nodes"),
         Arguments.of(PlacementSpec.Builder.class, PODS, "## Placement"),
         Arguments.of(PodSpec.Builder.class, PODS, "## Pods"),
-        Arguments.of(UserSpec.Builder.class, "security.md", "## Users and permissions"));
+        Arguments.of(UserSpec.Builder.class, "users-and-acls.md", "## Options of a user"));
   }
 
   @ParameterizedTest
