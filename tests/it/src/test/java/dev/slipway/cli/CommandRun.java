@@ -12,8 +12,22 @@ public record CommandRun(int exitCode, String out, String err) {
 
   /** Runs the command with a target in place of a kubeconfig, and with a standard input. */
   public static CommandRun of(KubernetesTarget target, String input, List<String> arguments) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
+    return run(target, input, arguments, new StringWriter(), new StringWriter());
+  }
+
+  /** Runs the command, and returns both streams as {@code out}, in the order of a screen. */
+  public static CommandRun onScreen(KubernetesTarget target, List<String> arguments) {
+    StringWriter screen = new StringWriter();
+    CommandRun run = run(target, "", arguments, screen, screen);
+    return new CommandRun(run.exitCode(), run.out(), "");
+  }
+
+  private static CommandRun run(
+      KubernetesTarget target,
+      String input,
+      List<String> arguments,
+      StringWriter out,
+      StringWriter err) {
     StandardStreams streams =
         new StandardStreams(
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
