@@ -1,4 +1,4 @@
-# The further permissions that docs/kubernetes.md lists for the features of SecurityTestBase.
+# The further permissions that docs/rbac.md lists for the features of SecurityTestBase.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: secured-nodes}

@@ -2,6 +2,7 @@ package dev.slipway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.testing.ManualShell;
 import dev.slipway.testing.TestCluster;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -104,10 +105,11 @@ class LifeClusterTest {
     run("slipway restart shop shop-broker-1 -n life", 0);
 
     assertThat(withConsent("slipway delete-topics shop ledger -n life")).contains("6 partitions");
-    assertThat(run("slipway restore shop monday -n life", 0)).contains("Copied 600 records");
+    String page = "lost-metadata.md";
+    assertThat(manual().follow(page, "Step 2: Restore the backup")).contains("Copied 600 records");
     assertThat(records()).isEqualTo(600);
-    run("slipway apply shop.yaml", 0);
-    run("slipway verify shop -n life --within 2m", 0);
+    manual().follow(page, "Step 1: Create a cluster with another name");
+    manual().follow(page, "Step 3: Verify the cluster");
     run("slipway status shop -n life", 0);
 
     assertThat(withConsent("slipway delete shop --with-volumes -n life"))
@@ -148,8 +150,22 @@ class LifeClusterTest {
     String recover = advice(outage.err(), "recover");
     // It fails with another code while one of the other brokers still starts.
     Until.met(() -> execute(recover).code() == 1);
-    assertThat(withConsent(recover)).contains("Partition ledger-0", "becomes its leader");
-    run("slipway apply shop.yaml --accept-risk not-compared", 0);
+    ManualShell manual = manual();
+    String page = "offline-partitions.md";
+    assertThat(manual.run(page, "Check")).contains("wait with empty volumes", recover);
+    assertThat(manual.run(page, "Step 3: Review the elections"))
+        .contains("Partition ledger-0", "becomes its leader");
+    manual.run(page, "Step 4: Elect the leaders");
+    manual.follow(page, "Step 5: Apply the stored specification");
+    manual.follow(page, "Step 6: Verify the cluster");
+  }
+
+  /** Returns a shell in which the cluster of the runbooks, and its replacement, are this one. */
+  private ManualShell manual() {
+    return new ManualShell(folder)
+        .replacing("(slipway \\w+) orders2?(?=\\s)", "$1 shop -n life")
+        .replacing("orders2?", "shop")
+        .replacing("backups/monday", "monday");
   }
 
   private String apply() throws Exception {

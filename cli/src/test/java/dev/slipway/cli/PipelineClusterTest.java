@@ -136,7 +136,7 @@ class PipelineClusterTest {
     CronJob cronJob =
         client
             .getKubernetesSerialization()
-            .unmarshal(Shell.blocks("production.md", "yaml").get(1), CronJob.class);
+            .unmarshal(Shell.blocks("scheduled-maintenance.md", "yaml").get(0), CronJob.class);
     replaceImage(cronJob.getSpec().getJobTemplate().getSpec().getTemplate().getSpec());
     cronJob.getSpec().setSuspend(true);
     client.resource(cronJob).create();

@@ -5,7 +5,7 @@ import dev.slipway.kubernetes.change.Changes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
-/** An example of a program for a CronJob, described in {@code docs/production.md}. */
+/** An example of a program for a CronJob, described in {@code docs/scheduled-maintenance.md}. */
 public final class ScheduledMaintenance {
   private ScheduledMaintenance() {}
 

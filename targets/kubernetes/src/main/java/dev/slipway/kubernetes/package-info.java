@@ -10,7 +10,7 @@
  * }</pre>
  *
  * <p>The caller owns the client: it is never closed here. The permissions that an account needs are
- * in {@code docs/kubernetes.md}.
+ * in {@code docs/rbac.md}.
  */
 @NullMarked
 package dev.slipway.kubernetes;

@@ -34,7 +34,7 @@ public final class ValidateBenchmark {
     Path root = classes.resolve("../../../..").normalize();
     String jar = root.resolve("cli/target/slipway.jar").toString();
     String example =
-        Files.readString(root.resolve("docs/production.md")).split("```(yaml)?\n", -1)[2];
+        Files.readString(root.resolve("docs/production.md")).split("```(yaml)?\n", -1)[1];
     Path file = Files.createTempFile("validate", ".yaml");
     try {
       for (int topics : List.of(1, 2_000)) {

@@ -2,10 +2,15 @@ package dev.slipway.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.testing.ManualShell;
 import dev.slipway.testing.TestCluster;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the tutorials and the recipes in empty folders, with only what their pages show. */
 class TutorialsTest {
@@ -25,12 +30,25 @@ class TutorialsTest {
 
   @Test
   @Tag("cluster")
-  void followsTutorialForKubernetes() throws Exception {
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the commands with bash")
+  void followsTutorialForKubernetes(@TempDir Path folder) throws Exception {
+    // The tutorial in Java has the page's namespace, and can run at the same time.
+    ManualShell shell = new ManualShell(folder).replacing("tutorial", "tutorial-cli");
+    try {
+      assertThat(shell.follow("tutorial-kubernetes.md")).isEqualTo(8);
+    } finally {
+      shell.execute("kubectl delete namespace tutorial-cli --ignore-not-found --wait=false");
+    }
+  }
+
+  @Test
+  @Tag("cluster")
+  void followsTutorialForKubernetesInJava() throws Exception {
     ManualProject platform =
         new ManualProject(
             new ConsumerProject("tutorial-kubernetes"),
             Map.of("KUBECONFIG", TestCluster.kubeconfig().toString()));
 
-    assertThat(platform.follow("tutorial-kubernetes.md")).isEqualTo(5);
+    assertThat(platform.follow("tutorial-kubernetes-java.md")).isEqualTo(5);
   }
 }

@@ -17,8 +17,13 @@ public record CommandRun(int exitCode, String out, String err) {
 
   /** Runs the command, and returns both streams as {@code out}, in the order of a screen. */
   public static CommandRun onScreen(KubernetesTarget target, List<String> arguments) {
+    return onScreen(target, "", arguments);
+  }
+
+  /** Runs the command with a standard input, and returns both streams as {@code out}. */
+  public static CommandRun onScreen(KubernetesTarget target, String input, List<String> arguments) {
     StringWriter screen = new StringWriter();
-    CommandRun run = run(target, "", arguments, screen, screen);
+    CommandRun run = run(target, input, arguments, screen, screen);
     return new CommandRun(run.exitCode(), run.out(), "");
   }
 

@@ -63,7 +63,7 @@ class YamlManualTest {
     String source = text(Path.of("src/test/java/dev/slipway/it/json/YamlManualTest.java"));
 
     assertThat(sentence(source.substring(source.indexOf("@Test")))).isEqualTo(sentence(page));
-    assertThat(JSON.read(page.split("```(yaml)?\n", -1)[2])).isEqualTo(spec);
+    assertThat(JSON.read(page.split("```(yaml)?\n", -1)[1])).isEqualTo(spec);
     assertThat(KubernetesResources.problems(spec)).isEmpty();
   }
 

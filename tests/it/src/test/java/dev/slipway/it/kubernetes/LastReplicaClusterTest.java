@@ -12,9 +12,11 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.ManualShell;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -26,18 +28,24 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stops three brokers in turn, and starts the last one without its volume and with a copy. */
 @Tag("cluster")
 @Repeat
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the commands with bash")
 class LastReplicaClusterTest {
   private static final String DATA = "/var/lib/kafka/data";
   private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
 
   @RegisterExtension private final RealCluster real = RealCluster.connect();
+
+  @TempDir Path folder;
 
   @ParameterizedTest
   @CsvSource({"zookeeper, 3.9.2", "secured, 3.9.2", "dedicated, 4.3.1"})
@@ -67,6 +75,9 @@ class LastReplicaClusterTest {
           .singleElement()
           .asString()
           .contains(name + "-broker-2", "ledger-0");
+      ManualShell manual = new ManualShell(folder).replacing("orders", name);
+      assertThat(manual.run("offline-partitions.md", "Check"))
+          .contains("wait with empty volumes", "ledger-0");
 
       real.client()
           .pods()
@@ -83,8 +94,12 @@ class LastReplicaClusterTest {
         // The broker has no pod, as after the loss of a machine with a local volume.
         loseVolume(kafka, name);
       }
-      assertThat(kafka.recoverPartitions()).contains("ledger-0");
-      real.target().deploy(spec).close();
+      if (kind.equals("secured")) {
+        followRunbookForStaleVolume(manual);
+      } else {
+        assertThat(kafka.recoverPartitions()).contains("ledger-0");
+        real.target().deploy(spec).close();
+      }
 
       assertThat(kafka.verify(Until.LIMIT).orThrow().notes())
           .noneMatch(note -> note.contains("specification"));
@@ -107,6 +122,16 @@ class LastReplicaClusterTest {
       }
       assertThat(real.target().diff(spec).isEmpty()).isTrue();
     }
+  }
+
+  private static void followRunbookForStaleVolume(ManualShell manual) throws Exception {
+    String page = "stale-volume.md";
+    assertThat(manual.run(page, "Check")).contains("wait with outdated volumes", "ledger-0");
+    assertThat(manual.run(page, "Step 2: Review the elections"))
+        .contains("Partition ledger-0: broker 1 becomes its leader");
+    manual.run(page, "Step 3: Elect the leaders");
+    manual.follow(page, "Step 4: Apply the stored specification");
+    manual.follow(page, "Step 5: Verify the cluster");
   }
 
   private void loseVolume(KubernetesDeployment kafka, String name) {

@@ -6,38 +6,45 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.testing.ManualShell;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests volumes that outlast their pods or their namespace. */
 @Tag("cluster")
 @Repeat
 class RetainedVolumesClusterTest {
+  private static final String PAGE = "retained-volumes.md";
+
   @RegisterExtension private final RealCluster real = RealCluster.connect();
   private final KubernetesClient client = real.client();
   private final String name = "retained";
@@ -82,9 +89,10 @@ class RetainedVolumesClusterTest {
     }
   }
 
-  /** Follows the steps of docs/loss.md for the retained volumes of a deleted namespace. */
+  /** Follows the runbook for the retained volumes of a deleted namespace. */
   @Test
-  void keepsRecordsAndClusterId() throws Exception {
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the commands with bash")
+  void keepsRecordsAndClusterId(@TempDir Path folder) throws Exception {
     real.registerNamespace(name);
     String id;
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {
@@ -101,34 +109,29 @@ class RetainedVolumesClusterTest {
       client.namespaces().withName(name).delete();
       real.awaitNamespaceDeleted(name);
 
-      real.createNamespace("retained");
-      patch(
-          client.namespaces().withName(name),
-          "{'metadata':{'labels':{'%s':'%s'}}}".formatted(Labels.CLUSTER, name));
-      patch(volume, "{'spec':{'claimRef':{'uid':null,'resourceVersion':null}}}");
+      Files.writeString(folder.resolve(name + ".yaml"), SpecJson.create().writeYaml(spec));
+      ManualShell manual =
+          new ManualShell(folder)
+              .replacing("orders", name)
+              .replacing("(?<=pv |volumeName: )VOLUME", former.getSpec().getVolumeName())
+              .replacing("STORAGE_CLASS", former.getSpec().getStorageClassName())
+              .replacing("VOLUME_SIZE", "1Gi");
+      Until.met(() -> volume.require().getStatus().getPhase().equals("Released"));
+      manual.follow(PAGE, "Check");
+      manual.follow(PAGE, "Step 1: Create the namespace");
+      manual.follow(PAGE, "Step 2: Reserve the volumes");
       assertThat(refusal()).contains(former.getSpec().getVolumeName() + " is reserved");
-      client
-          .resource(
-              new PersistentVolumeClaimBuilder()
-                  .withNewMetadata()
-                  .withNamespace(name)
-                  .withName(former.getMetadata().getName())
-                  .endMetadata()
-                  .withSpec(former.getSpec())
-                  .build())
-          .create();
-      String commands = refusal().replace("CLUSTER_ID", id);
+      manual.follow(PAGE, "Step 3: Create the PVCs");
+      String error = manual.follow(PAGE, "Step 4: Get the commands that record the cluster id");
       assertThat(client.configMaps().inNamespace(name).withLabel(Labels.CLUSTER).list().getItems())
           .isEmpty();
-      patch(
-          claim,
-          "{'metadata':{'annotations':%s,'labels':%s}}"
-              .formatted(arguments(commands, "annotate"), arguments(commands, "label")));
+      assertThat(manual.follow(PAGE, "Step 5: Read the cluster id")).contains("cluster.id=" + id);
+      manual.execute(commands(error).replace("CLUSTER_ID", id));
+      manual.follow(PAGE, "Step 7: Apply the specification");
 
-      try (KubernetesDeployment kafka = real.target().deploy(spec)) {
+      try (KubernetesDeployment kafka = real.target().attach(name)) {
         assertThat(kafka.plan().clusterId()).contains(id);
         assertThat(write(kafka)).isEqualTo(1);
-        kafka.verify(Until.LIMIT).orThrow();
       }
     } finally {
       patch(volume, "{'spec':{'persistentVolumeReclaimPolicy':'Delete'}}");
@@ -146,20 +149,13 @@ class RetainedVolumesClusterTest {
     return refusal.toString();
   }
 
-  /** Returns the keys and values of a command of kubectl as an object. */
-  private static String arguments(String commands, String verb) {
-    String command =
-        Pattern.compile("kubectl " + verb + "[^&\\n]*")
-            .matcher(commands)
-            .results()
-            .findFirst()
-            .orElseThrow()
-            .group();
-    return Pattern.compile("'([^=']+)=([^']*)'")
-        .matcher(command)
+  private static String commands(String error) {
+    return Pattern.compile("kubectl annotate .*")
+        .matcher(error)
         .results()
-        .map(entry -> "'" + entry.group(1) + "':'" + entry.group(2) + "'")
-        .collect(Collectors.joining(",", "{", "}"));
+        .findFirst()
+        .orElseThrow()
+        .group();
   }
 
   private static void patch(Resource<?> object, String json) {

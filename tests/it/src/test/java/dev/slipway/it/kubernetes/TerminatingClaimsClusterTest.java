@@ -10,8 +10,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.ManagedClusterStatus;
+import dev.slipway.testing.ManualShell;
 import dev.slipway.testing.Repeat;
-import dev.slipway.testing.TestCluster;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -19,7 +19,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +36,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands that Slipway prints for a claim that is being deleted. */
+/** Follows the runbook for a claim that is being deleted, with the commands that Slipway prints. */
 @Tag("cluster")
 @Repeat
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the commands with bash")
 class TerminatingClaimsClusterTest {
 
+  private static final String PAGE = "terminating-pvc.md";
   private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
   private static final List<String> RECORDS =
       IntStream.range(0, 300).mapToObj(Integer::toString).toList();
@@ -55,7 +57,7 @@ class TerminatingClaimsClusterTest {
       client.persistentVolumeClaims().inNamespace(name).withName("data-" + pod);
 
   @Test
-  void savesVolumeAndGivesItUp() throws Exception {
+  void savesVolumeAndGivesItUp(@TempDir Path folder) throws Exception {
     try (KubernetesDeployment kafka = real.target().deploy(spec("500"))) {
       write(kafka);
     }
@@ -63,6 +65,11 @@ class TerminatingClaimsClusterTest {
     PersistentVolumeClaim former = claim.require();
     Resource<PersistentVolume> volume =
         client.persistentVolumes().withName(former.getSpec().getVolumeName());
+    ManualShell manual =
+        new ManualShell(folder)
+            .replacing("orders", name)
+            .replacing("broker-1", "broker-0")
+            .replacing("VOLUME", former.getSpec().getVolumeName());
     try {
       claim.delete();
 
@@ -77,11 +84,15 @@ class TerminatingClaimsClusterTest {
         assertThat(read(kafka)).isEqualTo(RECORDS);
       }
 
-      run(
+      assertThat(manual.follow(PAGE, "Check")).contains(advice);
+      manual.follow(PAGE, "Step 1: Protect all volumes");
+      assertThat(volume.require().getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Retain");
+      manual.execute(
           advice
               .lines()
               .filter(line -> line.strip().startsWith("kubectl "))
               .collect(Collectors.joining("\n")));
+      manual.follow(PAGE, "Step 3: Check the result");
 
       PersistentVolumeClaim saved = claim.require();
       assertThat(saved.getSpec().getVolumeName()).isEqualTo(former.getSpec().getVolumeName());
@@ -102,7 +113,8 @@ class TerminatingClaimsClusterTest {
     String advice = status().nodes().get(0).reason();
     assertThat(volume.require().getStatus().getPhase()).isEqualTo("Bound");
 
-    run(advice.substring(advice.lastIndexOf("kubectl ")));
+    assertThat(advice).endsWith(manual.commands(PAGE, "Give up a volume instead"));
+    manual.follow(PAGE, "Give up a volume instead");
 
     // The volume ends with its pod.
     Until.met(() -> volume.get() == null);
@@ -122,14 +134,6 @@ class TerminatingClaimsClusterTest {
 
   private ManagedClusterStatus status() {
     return real.target().status(name, name);
-  }
-
-  private static void run(String commands) throws Exception {
-    ProcessBuilder shell = new ProcessBuilder("bash", "-ec", commands).redirectErrorStream(true);
-    shell.environment().put("KUBECONFIG", TestCluster.kubeconfig().toString());
-    Process process = shell.start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as("%s%n%s", commands, output).isZero();
   }
 
   private static void patch(Resource<?> object, String json) {

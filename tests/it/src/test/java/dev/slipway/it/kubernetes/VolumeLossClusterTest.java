@@ -12,12 +12,14 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.ManualShell;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,11 +29,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what docs/loss.md describes: a cluster after volumes are lost. */
+/** Follows the runbooks for a lost volume and for a lost majority of the quorum. */
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Repeat
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the commands with bash")
 class VolumeLossClusterTest {
   private final RealCluster real = RealCluster.connect();
   private final String name = real.registerNamespace("loss");
@@ -42,6 +48,8 @@ class VolumeLossClusterTest {
           .expose(nodePortPerBroker())
           .build();
   private KubernetesDeployment kafka;
+
+  @TempDir Path folder;
 
   @BeforeAll
   void deploy() {
@@ -91,16 +99,20 @@ class VolumeLossClusterTest {
               name + "-zookeeper-0: its pod does not exist");
       claims.forEach(this::recreate);
 
-      String exemption =
-          "rm -f /data/zookeeper/version-2/*Epoch; touch /data/zookeeper/initialize; kill 1";
+      ManualShell manual = manual();
+      String page = "lost-quorum.md";
+      String exemption = "Step 2: Let enough empty members vote";
       assertThatThrownBy(() -> real.target().deploy(spec))
           .isInstanceOf(NotReadyException.class)
           .satisfies(hasCode(FailureCode.NODES_NOT_READY))
           .hasMessageContaining("the data is on " + name + "-zookeeper-2")
-          .hasMessageContaining(name + "-zookeeper-0 -- bash -c '" + exemption + "'");
-      new PodShell(real.client(), name, name + "-zookeeper-0").run(exemption);
+          .hasMessageContaining(manual.commands(page, exemption));
+      manual.follow(page, "With ZooKeeper");
+      manual.follow(page, exemption);
+      manual.follow(page, "Step 3: Apply the stored specification");
+      manual.follow(page, "Step 4: Verify the cluster");
 
-      redeployAndCheck(ledger);
+      assertNoRecordLost(ledger);
     }
   }
 
@@ -110,16 +122,21 @@ class VolumeLossClusterTest {
       List<Resource<? extends HasMetadata>> gone =
           List.of(claim(node), real.client().pods().inNamespace(name).withName(name + "-" + node));
       List<String> before = gone.stream().map(it -> it.get().getMetadata().getUid()).toList();
+      ManualShell manual = manual().replacing("broker-1", node);
+      String page = "lost-volume.md";
 
-      gone.forEach(Resource::delete);
+      manual.follow(page, "Find the disk");
+      manual.follow(page, "Step 1: Delete the PVC and the pod");
       for (Resource<? extends HasMetadata> object : gone) {
         object.waitUntilCondition(
             now -> now != null && !before.contains(now.getMetadata().getUid()),
             5,
             TimeUnit.MINUTES);
       }
+      manual.follow(page, "Step 2: Apply the stored specification");
+      manual.follow(page, "Step 3: Verify the cluster");
 
-      redeployAndCheck(ledger);
+      assertNoRecordLost(ledger);
     }
   }
 
@@ -154,12 +171,13 @@ class VolumeLossClusterTest {
         .withName("data-" + name + "-" + node);
   }
 
-  private void redeployAndCheck(Ledger ledger) throws Exception {
-    // A second deployment returns once all nodes are ready again.
-    real.target().deploy(spec).close();
+  private ManualShell manual() {
+    return new ManualShell(folder).replacing("orders", name);
+  }
+
+  private void assertNoRecordLost(Ledger ledger) throws Exception {
     ledger.awaitMore(50);
     ledger.check();
-    kafka.verify(Until.LIMIT).orThrow();
     Until.met(() -> kafka.diagnose().isHealthy());
   }
 }

@@ -79,7 +79,7 @@ class CopiedStateApiServerTest {
         .containsExactly("copied");
     assertThat(target.clusters("copied-scratch")).isEmpty();
     assertThat(target.status("copied", "copied").nodes()).isNotEmpty();
-    String documented = Files.readString(Path.of("../../docs/problems.md"));
+    String documented = Files.readString(Path.of("../../docs/copied-cluster.md"));
     assertThatThrownBy(() -> target.attach("copied", "copied-scratch"))
         .message()
         .satisfies(message ->

@@ -54,10 +54,10 @@ final class Advice {
   static Call afterLoss(Walk walk) {
     try {
       Matcher code =
-          Pattern.compile("`(target\\.[^`]*deploy\\([^`]*)`")
-              .matcher(Files.readString(Path.of("../../docs/loss.md")));
+          Pattern.compile("(?m)^ +(target\\.\\S*deploy\\(.*);$")
+              .matcher(Files.readString(Path.of("../../docs/recovery.md")));
       if (!code.find()) {
-        throw new AssertionError("docs/loss.md advises no deployment");
+        throw new AssertionError("docs/recovery.md advises no deployment");
       }
       return walk.calls.repair(code.group(1)).with(options(code.group(1)), List.of());
     } catch (IOException e) {

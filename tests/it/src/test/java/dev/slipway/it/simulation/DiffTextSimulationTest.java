@@ -155,6 +155,9 @@ class DiffTextSimulationTest {
 
     assertThat(Path.of("../../docs/tutorial-kubernetes.md"))
         .content(StandardCharsets.UTF_8)
+        .contains("\n" + text + "Approval: ");
+    assertThat(Path.of("../../docs/tutorial-kubernetes-java.md"))
+        .content(StandardCharsets.UTF_8)
         .contains("```text\n" + text + "```");
     assertThat(Path.of("../../README.md"))
         .content(StandardCharsets.UTF_8)

@@ -153,10 +153,12 @@ final class ManualPage {
   }
 
   private String runLine(String line, int exitCode) {
-    List<String> words = words(line);
+    int pipe = line.indexOf(" | ");
+    String input = pipe < 0 ? "" : standardOutput(line.substring(0, pipe));
+    List<String> words = words(pipe < 0 ? line : line.substring(pipe + 3));
     CommandRun run =
         words.get(0).equals("slipway")
-            ? CommandRun.onScreen(target, words.subList(1, words.size()))
+            ? CommandRun.onScreen(target, input, words.subList(1, words.size()))
             : new CommandRun(exitCode, otherCommands.apply(words), "");
     String printed = toPage(run.out());
     APPROVAL.matcher(printed).results().forEach(found -> approval = found.group());
@@ -166,6 +168,14 @@ final class ManualPage {
       assertThat(run.exitCode()).as("%s%n%s", line, printed).isEqualTo(exitCode);
     }
     return printed;
+  }
+
+  /** Runs the {@code slipway} command before a pipe. */
+  private String standardOutput(String command) {
+    List<String> words = words(command);
+    CommandRun run = CommandRun.of(target, "", words.subList(1, words.size()));
+    assertThat(run.exitCode()).as("%s%n%s", command, run).isZero();
+    return run.out();
   }
 
   private List<String> words(String line) {

@@ -275,7 +275,7 @@ class SpecPatchesTest {
   @Test
   void agreesWithManual() throws IOException {
     ClusterSpec example =
-        JSON.read(Files.readString(DOCS.resolve("manifests.md")).split("```(yaml)?\n", -1)[2]);
+        JSON.read(Files.readString(DOCS.resolve("patches.md")).split("```(yaml)?\n", -1)[1]);
 
     assertThat(example.patches()).isNotEmpty();
     assertThat(errors(example)).isEmpty();

@@ -24,7 +24,7 @@ import java.util.ServiceLoader;
  * namespace {@code slipway-reused-…}, which is removed after six hours without use.
  *
  * <p>Cost: the account needs {@code create}, {@code get}, {@code list}, {@code patch} and {@code
- * delete} of namespaces, and the Role of {@code docs/kubernetes.md} in all of them.
+ * delete} of namespaces, and the Role of {@code docs/rbac.md} in all of them.
  */
 public final class KubernetesTestTargets implements TestTargetProvider {
   /** Creates an instance for {@link ServiceLoader}. */

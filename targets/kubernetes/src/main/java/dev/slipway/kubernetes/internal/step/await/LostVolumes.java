@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the effect of lost volumes and the way to recover, as in {@code docs/loss.md}. */
+/** Describes the effect of lost volumes and the way to recover, as in {@code docs/recovery.md}. */
 final class LostVolumes {
   static final String FROM_BACKUP =
       "restore a backup into a cluster of another name. Records that are newer than the backup are not restored, so keep the damaged cluster until you no longer need its data";
