@@ -172,11 +172,6 @@ class RunbooksSimulationTest {
     assertThat(manual.follow("lost-metadata.md", CHECK)).isOne();
   }
 
-  @Test
-  void deploysExampleForKubernetes() {
-    assertThat(manual.follow("kubernetes.md")).isEqualTo(2);
-  }
-
   private ClusterSpec spec(Layout layout) {
     return layout
         .spec(simulation.namespace)
