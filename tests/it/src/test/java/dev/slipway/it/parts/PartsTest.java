@@ -1,12 +1,12 @@
 package dev.slipway.it.parts;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.slipway.testing.Modules;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Soak;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,10 +128,7 @@ class PartsTest {
                 .map(line -> line.split("`", -1)[1]))
         .as("The parts below '%s' in docs/what-is-tested.md", heading)
         .containsExactlyElementsOf(
-            parts.stream()
-                .filter(part -> part.runs().get(0).equals(run))
-                .map(Part::name)
-                .toList());
+            parts.stream().filter(part -> part.runs().get(0).equals(run)).map(Part::name).toList());
   }
 
   @Test
