@@ -32,7 +32,7 @@ public final class ManualShell {
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^(?:<!-- (file|exit) (\\S+) -->\\n)?```(\\w+)\\n(.*?)^```$");
   private static final Pattern APPROVAL =
-      Pattern.compile("(?<=--approval |Approval: )[0-9a-f]{8,}\\b");
+      Pattern.compile("(?<=--approval |Approval: )[0-9a-f]{8,}(?:-partial)?\\b");
 
   private final Path folder;
   private UnaryOperator<String> names = UnaryOperator.identity();
