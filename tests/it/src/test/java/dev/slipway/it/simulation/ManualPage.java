@@ -220,7 +220,9 @@ final class ManualPage {
     return text.replace(folder + folder.getFileSystem().getSeparator(), "")
         .replaceAll("(slipway [^`\\n]*?) -n " + simulation.namespace, "$1")
         .replace(simulation.namespace, CLUSTER)
-        .replaceAll("\\b" + Layout.CLUSTER + "\\b", CLUSTER);
+        .replaceAll("\\b" + Layout.CLUSTER + "\\b", CLUSTER)
+        // Progress leaves out a namespace that has the name of the cluster.
+        .replaceAll("(?m)^(\\d+:\\d\\d )" + CLUSTER + "/", "$1");
   }
 
   private static boolean isPrinting() {
