@@ -251,7 +251,7 @@ public final class EmbeddedNode implements ClusterNode {
           ? ""
           : "no quorum";
     } catch (IOException e) {
-      return "no response: " + e.getMessage();
+      return "no response: " + e;
     }
   }
 

@@ -157,6 +157,9 @@ class RunbooksSimulationTest {
     restart("shop-zookeeper-1", "Notification: n.sid:2, n.zxid:0xffffffffffffffff");
 
     assertThat(manual.follow("lost-quorum.md", "With ZooKeeper")).isOne();
+    assertThat(manual.run("slipway diagnose orders", 1))
+        .contains("the server does not respond: java.")
+        .doesNotContain("respond: null");
   }
 
   @Test

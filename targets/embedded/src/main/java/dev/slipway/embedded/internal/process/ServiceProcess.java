@@ -169,7 +169,7 @@ public final class ServiceProcess implements AutoCloseable {
       // The connections of a JVM close before its end is known.
       Deadline.adaptive(EXIT_TIMEOUT).until(INTERVAL, () -> !process.isAlive());
       checkAlive();
-      throw failure("does not respond: " + e.getMessage());
+      throw failure("does not respond: " + e);
     }
   }
 

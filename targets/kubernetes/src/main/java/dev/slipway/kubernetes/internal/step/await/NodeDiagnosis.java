@@ -217,7 +217,7 @@ public final class NodeDiagnosis {
           ? Optional.empty()
           : Optional.of("the server has no quorum, and responds '" + status.answer().strip() + "'");
     } catch (IOException e) {
-      return Optional.of("the server does not respond: " + e.getMessage());
+      return Optional.of("the server does not respond: " + e);
     }
   }
 
