@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.admin.internal.request.KafkaRequests;
+import dev.slipway.admin.internal.request.TopicWriter;
 import dev.slipway.core.internal.plan.ListenerProtocol;
 import dev.slipway.core.internal.protocol.BrokerQuestion;
 import dev.slipway.core.internal.protocol.FourLetterWord;
@@ -374,6 +376,24 @@ class VerifyFailuresTest {
       removeSetting(leader, SEGMENT);
       try (Admin admin = Clients.admin(kafka.bootstrapServers())) {
         admin.deleteTopics(List.of("lagging")).all().get();
+      }
+    }
+  }
+
+  /** Tests a partition whose only replica stays in the ISR while it has no leader. */
+  @Test
+  void reportsPartitionWithoutLeader() throws Exception {
+    try (Admin admin = Clients.admin(kafka.bootstrapServers())) {
+      new TopicWriter(KafkaRequests.of(admin))
+          .create(new NewTopic("single", Map.of(0, List.of(1))));
+      kafka.broker(1).stop();
+      try {
+        verify(report ->
+            assertThat(failure(report, "replication", "kafka").seen())
+                .endsWith("partitions without a leader: single-0"));
+      } finally {
+        kafka.broker(1).start();
+        admin.deleteTopics(List.of("single")).all().get();
       }
     }
   }

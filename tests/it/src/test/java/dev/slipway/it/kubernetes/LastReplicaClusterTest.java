@@ -28,6 +28,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -121,6 +122,30 @@ class LastReplicaClusterTest {
             .containsExactly(0, 1, 2);
       }
       assertThat(real.target().diff(spec).isEmpty()).isTrue();
+    }
+  }
+
+  /** Tests a new volume under KRaft, which doesn't elect its replicas when the broker starts. */
+  @Test
+  void continuesPartitionWithSingleReplica() throws Exception {
+    String name = real.registerNamespace("last-single");
+    ClusterSpec spec =
+        spec(name, "combined", "3.9.2")
+            .editTopic(LEDGER.topic(), topic -> topic.partitions(3).replicas(1));
+    try (KubernetesDeployment kafka = real.target().deploy(spec)) {
+      loseVolume(kafka, name);
+      real.target().deploy(spec).close();
+      ManualShell manual = new ManualShell(folder).replacing("orders", name);
+
+      assertThat(kafka.verify().failures())
+          .singleElement()
+          .asString()
+          .contains("partitions without a leader: ledger-");
+      String elections = manual.run("lost-volume.md", "Step 3: Elect partitions without a leader");
+      assertThat(elections).contains("broker 2 becomes its leader; any records from offset 0");
+      assertThat(kafka.recoverPartitions()).singleElement().asString().startsWith("ledger-");
+
+      manual.follow("lost-volume.md", "Step 4: Verify the cluster");
     }
   }
 

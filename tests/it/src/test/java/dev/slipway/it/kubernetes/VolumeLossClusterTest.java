@@ -134,7 +134,7 @@ class VolumeLossClusterTest {
             TimeUnit.MINUTES);
       }
       manual.follow(page, "Step 2: Apply the stored specification");
-      manual.follow(page, "Step 3: Verify the cluster");
+      manual.follow(page, "Step 4: Verify the cluster");
 
       assertNoRecordLost(ledger);
     }

@@ -122,7 +122,7 @@ final class BrokerProbes {
         "controller", "kafka", begin.elapsed(), seen, "one broker is the controller", cause);
   }
 
-  /** Checks that all replicas of every partition are in sync. */
+  /** Checks that every partition has a leader, and that all its replicas are in sync. */
   ProbeResult replication(Deadline deadline) {
     return deadline.check(() -> replicationNow(deadline), ProbeResult::passed);
   }
@@ -133,6 +133,26 @@ final class BrokerProbes {
       Map<TopicPartition, TopicPartitionInfo> all =
           new TopicReader(kafka.within(deadline)).partitions();
       int partitions = all.size();
+      // Kafka keeps the last replica in the ISR of a partition that has no leader.
+      List<String> offline =
+          all.entrySet().stream()
+              .filter(partition -> TopicReader.leader(partition.getValue()) < 0)
+              .map(partition -> partition.getKey().toString())
+              .sorted()
+              .toList();
+      if (!offline.isEmpty()) {
+        return ProbeResult.failed(
+            "replication",
+            "kafka",
+            begin.elapsed(),
+            offline.size()
+                + " of "
+                + partitions
+                + " partitions without a leader: "
+                + ShortList.of(offline, 5),
+            "every partition has a leader",
+            "the last replica in sync is down, or has lost its data");
+      }
       all.values().removeIf(partition -> partition.isr().size() >= partition.replicas().size());
       List<String> lagging = all.keySet().stream().map(TopicPartition::toString).sorted().toList();
       if (partitions == 0) {

@@ -109,8 +109,17 @@ public final class PartitionRecovery {
       Set<Integer> withData = withData(target, plan, watch);
       withData.removeAll(waiting.keySet());
       List<PartitionReplicas> offline = admin.leaderless();
+      // KRaft elects a single replica on a new volume only when it next balances the leaders.
+      Set<Integer> ready =
+          plan.brokers().stream()
+              .filter(broker -> watch.isReady(broker.name()))
+              .map(BrokerPlan::id)
+              .collect(Collectors.toSet());
       List<PartitionReplicas> partitions =
-          offline.stream().filter(partition -> partition.brokers().size() > 1).toList();
+          offline.stream()
+              .filter(partition ->
+                  partition.brokers().size() > 1 || ready.containsAll(partition.brokers()))
+              .toList();
       Map<Integer, String> errors = new HashMap<>();
       Map<Integer, Map<PartitionReplicas, LogEnd>> ends =
           readEnds(partitions, withData, access, errors);
