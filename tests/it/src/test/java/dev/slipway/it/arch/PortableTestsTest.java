@@ -32,6 +32,7 @@ class PortableTestsTest {
   private static final Set<String> EXEMPT =
       Set.of(
           // The tests that use these classes have the conditions.
+          "ManualShell.java",
           "ParentProgram.java",
           "PodProcesses.java",
           "Program.java",
