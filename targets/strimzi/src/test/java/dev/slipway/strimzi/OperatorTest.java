@@ -18,6 +18,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.junit5.change.Ledger;
+import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.kubernetes.internal.call.session.TargetOptions;
 import dev.slipway.strimzi.internal.deploying.ResourceClient;
@@ -206,7 +207,8 @@ class OperatorTest {
       assertThat(
               new StatusReader(
                       TargetContext.of(
-                          TargetOptions.of(client, WaitLimit.exact(Duration.ofMinutes(1)))),
+                          TargetOptions.of(client, WaitLimit.exact(Duration.ofMinutes(1))),
+                          ClusterRef.existing(NAME, namespace)),
                       attached.plan())
                   .read(Optional.empty())
                   .nodes())
