@@ -141,7 +141,7 @@ class LastReplicaClusterTest {
           .singleElement()
           .asString()
           .contains("partitions without a leader: ledger-");
-      String elections = manual.run("lost-volume.md", "Step 3: Elect partitions without a leader");
+      String elections = manual.run("lost-volume.md", "Step 3: Elect the missing leaders");
       assertThat(elections).contains("broker 2 becomes its leader; any records from offset 0");
       assertThat(kafka.recoverPartitions()).singleElement().asString().startsWith("ledger-");
 
