@@ -129,8 +129,11 @@ class LastReplicaClusterTest {
   @Test
   void continuesPartitionWithSingleReplica() throws Exception {
     String name = real.registerNamespace("last-single");
+    // On a slow machine, Kafka would otherwise elect the replica before the test does.
     ClusterSpec spec =
-        spec(name, "combined", "3.9.2")
+        cluster(spec(name, "combined", "3.9.2"))
+            .kafka(kafka -> kafka.setting("auto.leader.rebalance.enable", "false"))
+            .build()
             .editTopic(LEDGER.topic(), topic -> topic.partitions(3).replicas(1));
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {
       loseVolume(kafka, name);
