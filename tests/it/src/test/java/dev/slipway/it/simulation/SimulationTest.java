@@ -190,6 +190,18 @@ class SimulationTest {
     return waysBack(LongStream.range(PAIRS, 3 * PAIRS));
   }
 
+  /** Tests a setting whose deletion keeps the records only after the restarts that are left. */
+  @Test
+  void announcesDeletedRetentionOfTopicAfterKill() {
+    CASES.run(
+        new Case(
+            Pair.RETENTION_TO_TOPIC,
+            Layout.ZOOKEEPER,
+            Condition.HEALTHY,
+            new Fault(Fault.Kind.KILL, 9),
+            Course.BACKWARDS));
+  }
+
   @TestFactory
   Stream<DynamicTest> writesNothingAfterPause() {
     return pauses(

@@ -98,7 +98,13 @@ final class EntityChanges {
     this.admin = admin;
     this.topics =
         TopicComparison.of(
-            Optional.of(deployed.spec()), next, entities.topicsIn(next), admin, admission, notes);
+            Optional.of(deployed.spec()),
+            next,
+            entities.topicsIn(next),
+            admin,
+            admission,
+            notes,
+            () -> RiskContext.UNKNOWN);
     if (topics.deltas().stream().anyMatch(EntityChanges::dependsOnAllBrokers)) {
       requireAllBrokers();
     }

@@ -308,12 +308,19 @@ public final class ClusterInspection implements AutoCloseable {
   public RiskContext riskContext() {
     return running()
         .map(before ->
-            RiskContext.of(before, goal())
-                .withBrokerSettings(BrokerSettings.of(this).inForce())
+            brokerContext()
                 .withDynamicDefaults(
                     UpdateTopics.compare(this)
                         .map(TopicComparison::dynamicDefaults)
                         .orElse(Map.of())))
+        .orElse(RiskContext.UNKNOWN);
+  }
+
+  /** Returns the part of {@link #riskContext} that needs no comparison of topics. */
+  RiskContext brokerContext() {
+    return running()
+        .map(before ->
+            RiskContext.of(before, goal()).withBrokerSettings(BrokerSettings.of(this).inForce()))
         .orElse(RiskContext.UNKNOWN);
   }
 

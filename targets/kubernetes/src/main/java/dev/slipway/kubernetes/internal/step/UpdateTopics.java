@@ -72,7 +72,9 @@ final class UpdateTopics implements DeploymentStep {
         cluster.goal(),
         topics,
         admin,
-        cluster.annotations());
+        cluster.annotations().admission(),
+        cluster.annotations(),
+        cluster::brokerContext);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.change.risk;
 
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
@@ -90,6 +91,12 @@ public final class RiskContext {
     return delta.subject() instanceof Subject.Settings
         ? with(delta, before.value(name, delta.before()), after.value(name, delta.after()))
         : delta;
+  }
+
+  /** Checks whether a change of a retention or a policy is known to keep the records. */
+  public boolean keepsRecords(Delta change) {
+    Delta effective = effective(change);
+    return effective.after().isPresent() && !Retentions.deletesRecords(effective);
   }
 
   private static Delta with(Delta delta, Optional<String> before, Optional<String> after) {

@@ -1,7 +1,9 @@
 package dev.slipway.kubernetes.internal.step.setting;
 
 import dev.slipway.core.internal.admin.ClusterAdmin;
+import dev.slipway.core.internal.admin.Retentions;
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.internal.change.TopicState;
@@ -15,6 +17,7 @@ import dev.slipway.kubernetes.internal.call.state.StateValues;
 import dev.slipway.kubernetes.internal.call.state.TopicSetting;
 import dev.slipway.kubernetes.internal.call.write.UpdateScope;
 import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
+import dev.slipway.kubernetes.internal.change.risk.RiskContext;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -43,7 +47,7 @@ public record TopicComparison(
       List<TopicPlan> topics,
       ClusterAdmin admin,
       StateStore notes) {
-    return of(deployed, plan, topics, admin, notes.admission(), notes);
+    return of(deployed, plan, topics, admin, notes.admission(), notes, () -> RiskContext.UNKNOWN);
   }
 
   /**
@@ -51,6 +55,8 @@ public record TopicComparison(
    *
    * @param deployed the specification before the call; empty if there was none
    * @param notes returns what earlier steps and calls have recorded
+   * @param later returns the brokers' defaults, if these change before the topics do. It must be
+   *     {@link RiskContext#UNKNOWN} for a comparison that is carried out.
    */
   public static TopicComparison of(
       Optional<ClusterSpec> deployed,
@@ -58,7 +64,8 @@ public record TopicComparison(
       List<TopicPlan> topics,
       ClusterAdmin admin,
       WriteAdmission admission,
-      StateValues notes) {
+      StateValues notes,
+      Supplier<RiskContext> later) {
     UpdateScope scope = admission.updateScope();
     Set<TopicSetting> leftOut = new HashSet<>(notes.read(StateField.TOPIC_SETTINGS));
     deployed.ifPresent(before -> leftOut.addAll(TopicSettings.leftOut(before, plan)));
@@ -81,7 +88,7 @@ public record TopicComparison(
     SecondCopies.leaveOut(notes.read(StateField.SECOND_COPIES), states, admin);
     for (TopicPlan topic : topics) {
       removed.computeIfPresent(
-          topic.name(), (same, names) -> deletable(topic, names, states, kept));
+          topic.name(), (same, names) -> deletable(topic, names, states, kept, later));
     }
     TopicScope.Selection selection =
         TopicScope.of(scope, deployed).select(kept.ofTopics(topics, states), states);
@@ -91,12 +98,31 @@ public record TopicComparison(
 
   /** Returns those of some settings that a topic neither has in its plan nor keeps. */
   private static Set<String> deletable(
-      TopicPlan topic, Set<String> names, Map<String, TopicState> states, KeptSettings kept) {
+      TopicPlan topic,
+      Set<String> names,
+      Map<String, TopicState> states,
+      KeptSettings kept,
+      Supplier<RiskContext> later) {
     TopicState state = states.get(topic.name());
     return names.stream()
         .filter(name -> !topic.settings().containsKey(name))
-        .filter(name -> state == null || !kept.keeps(topic.name(), state, name, Optional.empty()))
+        .filter(name ->
+            state == null
+                || keepsRecordsWithout(topic, name, state, later)
+                || !kept.keeps(topic.name(), state, name, Optional.empty()))
         .collect(Collectors.toSet());
+  }
+
+  /** Checks whether the later default keeps all records that a topic's own value keeps. */
+  private static boolean keepsRecordsWithout(
+      TopicPlan topic, String name, TopicState state, Supplier<RiskContext> later) {
+    return Retentions.OF_TOPICS.contains(name)
+        && state.own().contains(name)
+        && later
+            .get()
+            .withDynamicDefaults(dynamicDefaults(Map.of(topic.name(), state)))
+            .keepsRecords(
+                Delta.of(new Subject.Topic(topic.name()), name, state.settings().get(name), null));
   }
 
   private static Map<String, String> dynamicDefaults(Map<String, TopicState> states) {
