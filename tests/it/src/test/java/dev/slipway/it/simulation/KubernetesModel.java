@@ -107,6 +107,7 @@ final class KubernetesModel {
   /** The names of the StatefulSets that were deleted without their pods, and not created again. */
   private final Set<String> orphaning = new HashSet<>();
 
+  boolean createsPods = true;
   boolean growsVolumes = true;
   boolean assignsAddresses = true;
   boolean forwardsConnections = true;
@@ -296,7 +297,7 @@ final class KubernetesModel {
             crashServers(),
             removePods(),
             deleteVolumes(),
-            createPods(),
+            createsPods && createPods(),
             collectGarbage())
         .contains(true);
   }

@@ -203,13 +203,19 @@ class RestartSimulationTest {
         .filteredOn(write -> write.startsWith("pods/"))
         .containsExactly("pods/shop-broker-1", "pods/shop-broker-0");
 
-    // Without an event, the model creates no successor.
+    // An earlier successor would outdate the approval, which is checked before the state is
+    // written.
     simulation.settle();
     simulation.judgeOnlyBy(() -> {});
-    simulation.read(() -> {
-      simulation.kubernetes.removePod("shop-broker-2");
-      return true;
-    });
+    simulation.change(
+        "a pod is deleted, and has no successor yet",
+        () -> {
+          simulation.kubernetes.createsPods = false;
+          simulation.kubernetes.removePod("shop-broker-2");
+        });
+    caller.before(
+        "configmaps/shop-slipway",
+        () -> simulation.change("pods", () -> simulation.kubernetes.createsPods = true));
     Changes withoutPod = target.diffRestart(SHOP, namespace, "shop-broker-2");
     assertThat(withoutPod.isEmpty()).isTrue();
     assertThat(withoutPod.warnings()).extracting(Problem::value).containsExactly("shop-broker-2");
