@@ -125,7 +125,10 @@ class LastReplicaClusterTest {
     }
   }
 
-  /** Tests a new volume under KRaft, which doesn't elect its replicas when the broker starts. */
+  /**
+   * Tests a new volume under KRaft. The controller elects a replica when it unfences the broker,
+   * but only if the broker has reported the replica's new log directory by then. Both orders occur.
+   */
   @Test
   void continuesPartitionWithSingleReplica() throws Exception {
     String name = real.registerNamespace("last-single");
@@ -140,15 +143,30 @@ class LastReplicaClusterTest {
       real.target().deploy(spec).close();
       ManualShell manual = new ManualShell(folder).replacing("orders", name);
 
-      assertThat(kafka.verify().failures())
-          .singleElement()
-          .asString()
-          .contains("partitions without a leader: ledger-");
-      String elections = manual.run("lost-volume.md", "Step 3: Elect the missing leaders");
-      assertThat(elections).contains("broker 2 becomes its leader; any records from offset 0");
-      assertThat(kafka.recoverPartitions()).singleElement().asString().startsWith("ledger-");
+      List<String> offline = withoutLeader(kafka);
+      System.out.println("Partitions without a leader on the new volume: " + offline);
+      if (!offline.isEmpty()) {
+        assertThat(kafka.verify().failures())
+            .singleElement()
+            .asString()
+            .contains("partitions without a leader: " + offline.get(0));
+        String elections = manual.run("lost-volume.md", "Step 3: Elect the missing leaders");
+        assertThat(elections).contains("broker 2 becomes its leader; any records from offset 0");
+      }
+      assertThat(kafka.recoverPartitions()).isEqualTo(offline);
 
       manual.follow("lost-volume.md", "Step 4: Verify the cluster");
+      assertThat(withoutLeader(kafka)).isEmpty();
+    }
+  }
+
+  private static List<String> withoutLeader(KubernetesDeployment kafka) {
+    try (Admin admin = Admin.create(kafka.clientSettings())) {
+      return new TopicReader(KafkaRequests.of(admin))
+          .describe(LEDGER.topic()).partitions().stream()
+              .filter(partition -> TopicReader.leader(partition) < 0)
+              .map(partition -> LEDGER.topic() + "-" + partition.partition())
+              .toList();
     }
   }
 

@@ -13,8 +13,10 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -166,6 +168,29 @@ class LossesSimulationTest {
     }
     simulation.settle();
     assertThat(kafka.brokers()).hasSize(3);
+  }
+
+  @Test
+  void electsSingleReplicaOnNewVolume() {
+    deploy(Layout.DEDICATED.spec(simulation.namespace));
+    simulation.admin().createTopics(List.of(new NewTopic("single", Map.of(0, List.of(2)))));
+    simulation.settle();
+    TopicModel.Partition single = partitions("single").get(0);
+    simulation.change(
+        "the only replica starts with a new volume",
+        () -> {
+          append("single");
+          single.awaitsElection = true;
+          kubernetes.loseVolume("shop-broker-2");
+        });
+    simulation.settle();
+    assertThat(single.leader).isNegative();
+
+    try (KubernetesDeployment running = target.attach(Layout.CLUSTER, simulation.namespace)) {
+      assertThat(running.recoverPartitions()).containsExactly("single-0");
+    }
+
+    assertThat(single.leader).isEqualTo(2);
   }
 
   private void append(String topic) {

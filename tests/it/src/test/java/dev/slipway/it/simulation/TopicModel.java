@@ -20,6 +20,9 @@ final class TopicModel {
     final List<Integer> adding = new ArrayList<>();
     int leader = -1;
 
+    /** A marker that KRaft has skipped the election of a replica on a new volume. */
+    boolean awaitsElection;
+
     /** A marker that replicas have discarded records, since their leader lacked them. */
     boolean isTruncated;
 
@@ -77,6 +80,7 @@ final class TopicModel {
     void electUnclean(List<Integer> brokers) {
       List<Integer> running = replicas.stream().filter(brokers::contains).toList();
       leader = running.get(0);
+      awaitsElection = false;
       isTruncated |= running.stream().anyMatch(other -> endOffset(other) > endOffset(leader));
       inSync.clear();
       inSync.add(leader);
@@ -149,7 +153,7 @@ final class TopicModel {
     }
 
     private boolean elect(Set<Integer> among) {
-      if (leader >= 0) {
+      if (leader >= 0 || awaitsElection) {
         return false;
       }
       leader =

@@ -109,7 +109,8 @@ public final class PartitionRecovery {
       Set<Integer> withData = withData(target, plan, watch);
       withData.removeAll(waiting.keySet());
       List<PartitionReplicas> offline = admin.leaderless();
-      // KRaft elects a single replica on a new volume only when it next balances the leaders.
+      // KRaft can leave a single replica on a new volume offline until it next balances the
+      // leaders.
       Set<Integer> ready =
           plan.brokers().stream()
               .filter(broker -> watch.isReady(broker.name()))
