@@ -10,9 +10,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * Marks tests that run only before a release, since they take long: other layouts, sizes and
- * versions, and failures on real servers that the plain run has only in the simulation. They run if
- * {@code groups} has both their tag and the word {@code repeat}, or if an IDE starts them without
- * that property.
+ * versions, the longer tests of the simulation, and failures on real servers that the plain run has
+ * only in the simulation. They run if {@code groups} has both their tag and the word {@code
+ * repeat}, or if an IDE starts them without that property.
  */
 @Retention(RUNTIME)
 @Target({TYPE, METHOD})

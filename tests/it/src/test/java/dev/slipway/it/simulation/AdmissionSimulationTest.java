@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -263,6 +264,7 @@ class AdmissionSimulationTest {
   }
 
   @Test
+  @Repeat
   void removesSettingOfBrokersThatOnlyTheirFilesHave() {
     deploy(Pair.setting(plain, "log.retention.bytes", "1073741824"));
 
@@ -307,6 +309,7 @@ class AdmissionSimulationTest {
   }
 
   @Test
+  @Repeat
   void deletesClaimsOfControllersInRollbackWithoutApproval() {
     ClusterSpec base = Layout.ZOOKEEPER.spec(simulation.namespace);
     Pair.ROLLBACK.prepare(simulation, base);
@@ -320,6 +323,7 @@ class AdmissionSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void deletesEmptiedVolume(boolean isApproved) {
     ClusterSpec base = Layout.DEDICATED.spec(simulation.namespace);
     deploy(Pair.FEWER_BROKERS.before.apply(base));

@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -89,6 +90,7 @@ class AutoJoinSimulationTest {
   }
 
   @Test
+  @Repeat
   void addsControllersBeforeItChangesKafkaWithoutLeader() {
     ClusterSpec five =
         cluster(three)

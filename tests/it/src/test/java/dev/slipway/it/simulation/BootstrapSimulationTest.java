@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -58,6 +59,7 @@ class BootstrapSimulationTest {
   }
 
   @Test
+  @Repeat
   void followsLoadBalancerThatIsAddedToRunningCluster() throws Exception {
     ClusterSpec without = cluster(secured).expose(loadBalancerPerBroker()).build();
     ClusterSpec with = cluster(secured).expose(loadBalancerPerBroker().withBootstrap()).build();
@@ -100,6 +102,7 @@ class BootstrapSimulationTest {
   }
 
   @Test
+  @Repeat
   void addsAndMovesNodePortWithoutRestart() {
     deploy(cluster(secured).expose(nodePortPerBroker()).build());
     simulation.change("the cluster runs", simulation.kubernetes.restarted::clear);

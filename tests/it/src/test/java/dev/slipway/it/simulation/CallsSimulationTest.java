@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.ManagedClusterStatus.Phase;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,6 +57,7 @@ class CallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void completesChangesInCallsThatAreShorterThanTheirSteps() throws Exception {
     repeat(limited -> limited.deploy(plain).close());
     ClusterSpec changed = Pair.BUFFER.after.apply(plain);
@@ -93,6 +95,7 @@ class CallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void tellsPhasesApartAndDeliversFailureOfContinuingChange() throws Exception {
     assertThatThrownBy(this::status).satisfies(hasCode(FailureCode.NOT_FOUND));
     target.deploy(plain).close();

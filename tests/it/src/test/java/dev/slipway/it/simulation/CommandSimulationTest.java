@@ -9,6 +9,7 @@ import dev.slipway.it.simulation.WalkCalls.Call;
 import dev.slipway.it.simulation.WalkCalls.Option;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -101,6 +102,7 @@ class CommandSimulationTest {
   }
 
   @Test
+  @Repeat
   void appliesOnlyWithAcceptedRisk() {
     Walk.Result result =
         walk(walk -> {
@@ -134,6 +136,7 @@ class CommandSimulationTest {
   }
 
   @Test
+  @Repeat
   void findsLossOfWhichJudgesAreNotTold() {
     List<String> arguments =
         List.of("apply", "-", "--accept-risk=deletes-data", "--undo-manual-changes=topic/orders");
@@ -149,6 +152,7 @@ class CommandSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsDenialUnlessUserIsNamed() {
     assertNoViolations(walk -> {
       KafkaToolStep.lockOut(walk, "billing");
@@ -162,6 +166,7 @@ class CommandSimulationTest {
   }
 
   @Test
+  @Repeat
   void restoresAclsOnlyIfUserIsNamed() {
     assertNoViolations(walk -> {
       KafkaToolStep.removeAcls(walk, "billing");
@@ -175,6 +180,7 @@ class CommandSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsHoldUntilItIsFinalized() {
     assertNoViolations(walk -> {
       short former = metadataVersion(walk);
@@ -194,6 +200,7 @@ class CommandSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--approval", WalkCommands.FOR_RISKS})
+  @Repeat
   void continuesWithSameApproval(String flag) {
     assertNoViolations(walk -> {
       Caller killed = new Caller(walk.simulation);

@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -168,6 +169,7 @@ class ConsentSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void ratesPasswordThatSlipwayGenerates(boolean losesSecret) {
     tenants.deploy();
     if (losesSecret) {
@@ -216,6 +218,7 @@ class ConsentSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsStoredHoldUntilDeploymentWithoutOption() {
     target.deploy(spec).close();
     ClusterSpec newer = cluster(spec).kafka(brokers -> brokers.version("4.3.1")).build();
@@ -243,6 +246,7 @@ class ConsentSimulationTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"services/shop-bootstrap", "statefulsets/shop-broker", "kafka/createTopics"})
+  @Repeat
   void continuesApprovedCreation(String write) {
     String approval = target.diff(spec).summary().approval();
     kill(write, own -> own.deployApproved(spec, approval));

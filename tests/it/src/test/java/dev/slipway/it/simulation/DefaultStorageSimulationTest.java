@@ -12,6 +12,7 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testkit.internal.FixtureClusters;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -71,6 +72,7 @@ class DefaultStorageSimulationTest {
 
   @ParameterizedTest
   @MethodSource
+  @Repeat
   void keepsStorageOfRunningCluster(StorageSpec ofServers, StorageSpec ofBrokers) {
     ClusterSpec named = spec(ofServers, ofBrokers);
     target.deploy(named).close();
@@ -90,6 +92,7 @@ class DefaultStorageSimulationTest {
   }
 
   @Test
+  @Repeat
   void returnsToRetainedClaims() {
     try (KubernetesDeployment kafka = target.deploy(spec(persistent("1Gi"), persistent("20Gi")))) {
       simulation.expectDeletionWithVolumes();
@@ -105,6 +108,7 @@ class DefaultStorageSimulationTest {
   }
 
   @Test
+  @Repeat
   void givesVolumesToControllersOfMigration() {
     target.deploy(spec(persistent("1Gi"), persistent("1Gi"))).close();
     ClusterSpec migrated = cluster(unnamed).kraft(3).build();

@@ -18,6 +18,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  @Repeat
   void leavesRetentionUntilItIsNamed() {
     target.deploy(spec).close();
     byHand(() -> {
@@ -127,6 +129,7 @@ class HandChangesSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void continuesShorterRetentionUnlessItIsRaisedByHand(boolean isRaised) {
     ClusterSpec before = retention(MONTH);
     ClusterSpec after = Pair.setting(retention(HOUR), OF_BROKERS, HOUR);
@@ -144,6 +147,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  @Repeat
   void comparesWithSpecificationOfDeletedCluster() {
     ClusterSpec raised = Pair.setting(retention(DAY), OF_BROKERS, MONTH);
     target.deploy(spec).close();
@@ -167,6 +171,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  @Repeat
   void removesKeptDefaultThatNextSpecificationLacks() {
     target.deploy(spec).close();
     target.deploy(Pair.setting(spec, OF_BROKERS, MONTH)).close();
@@ -211,6 +216,7 @@ class HandChangesSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void givesInheritingTopicOwnValueOnlyIfDefaultFalls(boolean falls) {
     target.deploy(spec).close();
     byHand(() -> {
@@ -274,6 +280,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsLockOutAndPermissionsOfOthers() {
     ClusterSpec secured = Pair.SECURING.after.apply(spec);
     AclBinding granted = acl("User:reports", AclPermissionType.ALLOW);
@@ -334,6 +341,7 @@ class HandChangesSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void finalizesInRepeatedUpdateOnlyIfItChangesVersion(boolean changesVersion) {
     UnaryOperator<ClusterSpec> upgrade =
         all -> cluster(all).kafka(brokers -> brokers.version("4.3.1")).build();
@@ -368,6 +376,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  @Repeat
   void finalizesProtocolInUpdateThatContinuesUpgrade() {
     ClusterSpec base = Layout.ZOOKEEPER.spec(simulation.namespace);
     target.deploy(Pair.UPGRADE.before.apply(base)).close();
@@ -406,6 +415,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  @Repeat
   void namesHoldInAdvice() {
     target.deploy(spec).close();
     target

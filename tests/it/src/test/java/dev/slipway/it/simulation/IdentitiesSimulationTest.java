@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.render.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -69,6 +70,7 @@ class IdentitiesSimulationTest {
   }
 
   @Test
+  @Repeat
   void ratesNameOfRemovedUserUntilCaIsReplaced() {
     target.deploy(secured).close();
     Instant expiry =
@@ -130,6 +132,7 @@ class IdentitiesSimulationTest {
   }
 
   @Test
+  @Repeat
   void separatesIssuersOfRunningClusterWhenUsersNameThem() {
     ClusterSpec spec =
         cluster(Layout.COMBINED.spec(namespace))

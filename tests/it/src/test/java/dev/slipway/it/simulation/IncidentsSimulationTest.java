@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -115,6 +116,7 @@ class IncidentsSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void stopsOneBrokerWithBadBuffer(boolean hasDynamicValue) {
     ClusterSpec good = deploy(Pair.BUFFER.after.apply(spec(Layout.COMBINED)));
     ClusterSpec bad = Pair.setting(good, KafkaModel.CLEANER_BUFFER, "536870912");
@@ -136,6 +138,7 @@ class IncidentsSimulationTest {
 
   @ParameterizedTest
   @EnumSource
+  @Repeat
   void restoresQuorumAfterTemplateThatNeverStarts(Layout layout) {
     ClusterSpec good = deploy(spec(layout));
     ClusterSpec bad = withCpuOfVoters(good, layout, "500");
@@ -179,6 +182,7 @@ class IncidentsSimulationTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ZOOKEEPER", "COMBINED"})
+  @Repeat
   void restartsLaggingBrokerFirst(Layout layout) {
     ClusterSpec spec = deploy(spec(layout));
     Condition.READY_BROKER_LAGS.begin(simulation, layout);
@@ -238,6 +242,7 @@ class IncidentsSimulationTest {
   }
 
   @Test
+  @Repeat
   void restartsNoBrokerWithoutVolumeThatMayRecover() {
     ClusterSpec spec = deploy(withoutVolumesOfBrokers());
     simulation.judgeOnlyBy(() -> {});
@@ -263,6 +268,7 @@ class IncidentsSimulationTest {
   }
 
   @Test
+  @Repeat
   void awaitsLogRecoveryAfterEarlierCrashes() {
     ClusterSpec spec = deploy(spec(Layout.ZOOKEEPER));
     simulation.change(
@@ -382,6 +388,7 @@ class IncidentsSimulationTest {
   }
 
   @Test
+  @Repeat
   void warnsOfPartitionsWithoutLeader() {
     ClusterSpec spec = deploy(spec(Layout.COMBINED));
     simulation.admin().createTopics(List.of(new NewTopic("stranded", Map.of(0, List.of(7)))));

@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.step.planning.ClusterMetadata;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -64,6 +65,7 @@ class LabelsSimulationTest {
   }
 
   @Test
+  @Repeat
   void changesAndRemovesLabelsInPlace() {
     ClusterSpec base = Layout.ZOOKEEPER.spec(namespace);
     ClusterSpec first =
@@ -104,6 +106,7 @@ class LabelsSimulationTest {
   }
 
   @Test
+  @Repeat
   void continuesAfterKillsWithOtherLabels() {
     KubernetesTarget patched = withPatch(target);
     ClusterSpec first = cluster(plain).label("team", "a").build();
@@ -133,6 +136,7 @@ class LabelsSimulationTest {
   }
 
   @Test
+  @Repeat
   void labelsNewClaimsAndRestartsForMetadataOfPods() {
     ClusterSpec base =
         cluster(Layout.DEDICATED.spec(namespace))

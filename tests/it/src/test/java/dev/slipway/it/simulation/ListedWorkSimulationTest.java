@@ -18,6 +18,7 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +55,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void listsVotersThatHaveYetToJoin() {
     target.deploy(dedicated).close();
     ClusterSpec five = Pair.MORE_QUORUM_NODES.after.apply(dedicated);
@@ -68,6 +70,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void listsRemovedBrokerThatIsStillRegistered() {
     target.deploy(Pair.FEWER_BROKERS.before.apply(dedicated)).close();
 
@@ -79,6 +82,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void listsThrottleOfRemovalThatIsTakenBack() {
     ClusterSpec four = Pair.FEWER_BROKERS.before.apply(dedicated);
     target.deploy(four).close();
@@ -93,6 +97,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void listsTemporaryReplicas() {
     // The model keeps the logs of brokers without volumes.
     simulation.judgeOnlyBy(() -> {});
@@ -116,6 +121,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void listsDeploymentThatHasLeftOnlyItsMarker() {
     target.deploy(combined).close();
     ClusterSpec next = combined.editTopic("late", topic -> topic.partitions(1));
@@ -131,6 +137,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void onlyDeletesAbandonedLeaseAfterEmptyDiff() {
     ClusterSpec secured = Pair.SECURING.after.apply(combined);
     target.deploy(secured).close();
@@ -184,6 +191,7 @@ class ListedWorkSimulationTest {
   }
 
   @Test
+  @Repeat
   void changesTopicWhileItsPartitionMoves() {
     target.deploy(dedicated.editTopic("moved", topic -> topic.partitions(1).replicas(1))).close();
     int to = (topic("moved").partitions.get(0).leader + 1) % 3;

@@ -11,6 +11,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +56,7 @@ class LostPasswordsSimulationTest {
   }
 
   @Test
+  @Repeat
   void restoresPasswordsBeforeNextBrokerRestarts() {
     target.deploy(spec).close();
     String password = kafka.passwords.get("checkout");
@@ -100,6 +102,7 @@ class LostPasswordsSimulationTest {
   }
 
   @Test
+  @Repeat
   void reportsRefusedLoginAsSuch() {
     target.deploy(spec).close();
     simulation.change("new processes refuse all logins", () -> kafka.refusesLoginsAtStart = true);

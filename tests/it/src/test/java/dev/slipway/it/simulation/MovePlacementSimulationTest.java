@@ -118,6 +118,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void restartsEachNodeOnlyInItsMove() {
     deploy(before);
     kubernetes.trials.reclaimPolicy = "Retain";
@@ -144,6 +145,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsKubernetesNodesThatThePlacementAdmits() {
     deploy(cluster(base).build());
     Map<String, String> nodes = nodesOfPods();
@@ -159,6 +161,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void startsEvictedPodsAfterKillAndContinues() {
     deploy(before);
     moveUntil("pods/shop-broker-1");
@@ -177,6 +180,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void continuesAfterKillBetweenClaimAndPod() {
     deploy(before);
     caller.before(CLAIMS.get(1), () -> caller.before("statefulsets/shop-broker", caller::kill));
@@ -203,6 +207,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void isTakenBackHalfway() {
     deploy(before);
     moveUntil("pods/shop-broker-1");
@@ -227,6 +232,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void addsBrokerWithPlannedPlacement() {
     deploy(before);
     ClusterSpec larger = cluster(after).kafka(kafka -> kafka.brokers(4)).build();
@@ -238,6 +244,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void restartsNoPodIfNoKubernetesNodeFits() {
     deploy(before);
     ClusterSpec misspelled = in("zone2", KubernetesModel.OTHER_STORAGE);
@@ -252,6 +259,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsVolumeWhileThatOfTrialStays() {
     deploy(before);
     kubernetes.trials.reclaimPolicy = "Delete";
@@ -265,6 +273,7 @@ class MovePlacementSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsVolumeThatWasNotCreatedForTheTrial() {
     deploy(before);
     kubernetes.trials.reclaimPolicy = "Retain";

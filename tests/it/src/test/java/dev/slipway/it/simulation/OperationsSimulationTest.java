@@ -11,6 +11,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -151,6 +152,7 @@ class OperationsSimulationTest {
   }
 
   @Test
+  @Repeat
   void electsOnlyWhatWasShown() {
     target.deploy(Layout.DEDICATED.spec(simulation.namespace)).close();
     assertThat(run(0, ofCluster("recover"))).startsWith("nothing to change");
@@ -218,6 +220,7 @@ class OperationsSimulationTest {
   }
 
   @Test
+  @Repeat
   void showsKeptVolumesAndManualChanges() {
     ClusterSpec spec =
         Layout.DEDICATED

@@ -11,6 +11,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testkit.internal.FixtureClusters;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -84,6 +85,7 @@ class OwnershipSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsCopyOfClaimOfControllerInRollback() {
     Pair.ROLLBACK.prepare(simulation, spec);
     PersistentVolumeClaim claim =
@@ -158,6 +160,7 @@ class OwnershipSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsNamespaceWithVolumeSnapshot() {
     String group = "snapshot.storage.k8s.io";
     client

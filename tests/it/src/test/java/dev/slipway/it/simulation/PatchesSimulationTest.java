@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ class PatchesSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsStoredPatchUntilItsRemovalIsAccepted() {
     ClusterSpec plain = Layout.COMBINED.spec(namespace);
     ClusterSpec patched = tolerating(plain, BROKERS);
@@ -90,6 +92,7 @@ class PatchesSimulationTest {
   }
 
   @Test
+  @Repeat
   void patchesAllRunningNodesDuringMigrationAndRollback() {
     ClusterSpec plain = Layout.ZOOKEEPER.spec(namespace);
     ClusterSpec before = tolerating(plain, BROKERS, SERVERS);

@@ -8,6 +8,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ class RacesSimulationTest {
   }
 
   @Test
+  @Repeat
   void plansAgainAfterDeploymentJustBeforeLease() {
     deploy(three);
     caller.before(
@@ -78,6 +80,7 @@ class RacesSimulationTest {
   }
 
   @Test
+  @Repeat
   void drainsAgainAfterKilledRemoval() {
     deploy(four);
     killBefore("statefulsets/shop-broker", three);

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -130,6 +131,7 @@ class ReassignmentsSimulationTest {
   }
 
   @Test
+  @Repeat
   void addsReplicasOnlyIfBrokersHaveSpace() {
     ClusterSpec one =
         three.editTopic(
@@ -185,6 +187,7 @@ class ReassignmentsSimulationTest {
   }
 
   @Test
+  @Repeat
   void cancelsOnlyOwnReassignmentsWhenRemovalIsTakenBack() {
     target.deploy(four).close();
     create("leaves", 1, 10, 3);

@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -71,6 +72,7 @@ class RestartSimulationTest {
 
   @ParameterizedTest
   @EnumSource(Layout.class)
+  @Repeat
   void restartsAllNodesWithQuorumFirst(Layout layout) {
     ClusterSpec spec = deploy(layout.spec(namespace));
     List<String> nodes =
@@ -159,6 +161,7 @@ class RestartSimulationTest {
   }
 
   @Test
+  @Repeat
   void restartsAllNodesOfHeldMigration() {
     ClusterSpec spec = deploy(Layout.ZOOKEEPER.spec(namespace));
     ClusterSpec kraft = Pair.MIGRATION.after.apply(spec);
@@ -291,6 +294,7 @@ class RestartSimulationTest {
   }
 
   @Test
+  @Repeat
   void continuesApprovedRestartOfBrokersWithoutVolumesAfterKill() {
     ClusterSpec spec =
         deploy(
@@ -381,6 +385,7 @@ class RestartSimulationTest {
 
   @ParameterizedTest
   @EnumSource(Layout.class)
+  @Repeat
   void namesLossOfOnlyNodeWithoutVolumeAndCreatesTopicsAndUsersAgain(Layout layout) {
     NeedsQuorum named = cluster(SHOP);
     NeedsKafka quorum =

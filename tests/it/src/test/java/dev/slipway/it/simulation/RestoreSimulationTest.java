@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.internal.call.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.call.session.ClusterRef;
 import dev.slipway.kubernetes.internal.call.session.TargetContext;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.Event;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -104,6 +105,7 @@ class RestoreSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, STRIDE})
+  @Repeat
   void losesNoRecordAfterKillAtAnyWrite(int first) {
     BackupStore store = backUp();
     simulation.checkAfterEachEvent(() ->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -65,6 +66,7 @@ class RunbooksSimulationTest {
   }
 
   @Test
+  @Repeat
   void recoversOfflinePartitions() {
     deploy(spec(Layout.DEDICATED));
     assertThat(manual.follow("recovery.md", "Find your runbook")).isOne();

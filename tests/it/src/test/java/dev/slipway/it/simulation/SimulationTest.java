@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("api-server")
 class SimulationTest {
-  private static final int SEEDS = 10;
+  private static final int SEEDS = 4;
   private static final int MORE_SEEDS = TestGroup.SOAK.isSelected() ? 100 : 40;
   private static final long PAIRS = Stream.of(Pair.values()).filter(Pair::hasFormerSpec).count();
 
@@ -81,6 +81,7 @@ class SimulationTest {
 
   /** Runs the cases that have shown faults. */
   @TestFactory
+  @Repeat
   Stream<DynamicTest> keepsInvariantsInFormerFailures() {
     return tests(
         Stream.of(
@@ -111,6 +112,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void takesBackChangeThatIsKilledAfterNewPartitions() {
     Case one =
         new Case(
@@ -120,6 +122,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void continuesMigrationThatIsKilledAfterFinalization() {
     Case one = new Case(Pair.MIGRATION, Layout.ZOOKEEPER, Condition.HEALTHY, Fault.NONE);
 
@@ -128,12 +131,14 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void continuesMoveThatIsKilledAfterLastPod() {
     Case one = new Case(Pair.OTHER_VOLUMES, Layout.COMBINED, Condition.HEALTHY, Fault.NONE);
     CASES.run(CASES.killedAfterLast("pods/", one));
   }
 
   @Test
+  @Repeat
   void continuesChangeThatIsKilledAfterRemovalOfSettings() {
     Case one = new Case(Pair.REMOVED_SETTINGS, Layout.DEDICATED, Condition.HEALTHY, Fault.NONE);
 
@@ -180,18 +185,19 @@ class SimulationTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> takesBackEachKindOfKilledChange() {
-    return waysBack(LongStream.range(0, PAIRS));
+  Stream<DynamicTest> takesBackKilledChanges() {
+    return waysBack(LongStream.range(0, SEEDS));
   }
 
   @TestFactory
   @Repeat
-  Stream<DynamicTest> takesBackChangesInOtherConditions() {
-    return waysBack(LongStream.range(PAIRS, 3 * PAIRS));
+  Stream<DynamicTest> takesBackEachKindOfKilledChange() {
+    return waysBack(LongStream.range(SEEDS, 3 * PAIRS));
   }
 
   /** Tests a setting whose deletion keeps the records only after the restarts that are left. */
   @Test
+  @Repeat
   void announcesDeletedRetentionOfTopicAfterKill() {
     CASES.run(
         new Case(
@@ -231,6 +237,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void comparesLargeClusterWithReadsOfSmallOne() {
     List<String> small = readsOfComparison(1);
     List<String> large = readsOfComparison(30);
@@ -264,6 +271,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void logsInOnlyWithPasswordsThatMayHaveChanged() {
     try (Simulation simulation = Simulation.start(API.client())) {
       KubernetesTarget target = new Caller(simulation).target;
@@ -297,6 +305,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void listsClusterWithUnfinishedDeployment() {
     try (Simulation simulation = Simulation.start(API.client())) {
       KubernetesTarget target = new Caller(simulation).target;
@@ -454,6 +463,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void warnsOfPrivateLoadBalancerOfNewCluster() throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec =
@@ -564,6 +574,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void requiresSpreadOnlyOfPodsWithNewVolumes() {
     try (Simulation simulation = Simulation.start(API.client())) {
       KubernetesTarget target = new Caller(simulation).target;
@@ -603,6 +614,7 @@ class SimulationTest {
   }
 
   @Test
+  @Repeat
   void maintainsAfterDeployment() throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec = Layout.COMBINED.spec(simulation.namespace);

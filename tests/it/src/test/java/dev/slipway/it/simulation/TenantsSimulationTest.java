@@ -17,6 +17,7 @@ import dev.slipway.kubernetes.ManagedClusterStatus.Phase;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestGroup;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -71,6 +72,7 @@ class TenantsSimulationTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Repeat
   void keepsEverythingOutsideScope(long seed) {
     tenants.deploy();
     Random random = new Random(seed);
@@ -194,6 +196,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void leavesInterruptedUpdateToItsCaller() {
     tenants.deploy();
     tenants.killAt("kafka/createTopics", Tenants.team("late"));
@@ -214,6 +217,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void repeatsRemovalWithoutWorkOfOtherCallers() {
     tenants.deploy();
     tenants.killAt("kafka/createTopics", Tenants.team("late"));
@@ -246,6 +250,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void leavesFailedRolloutOfOtherCallerToOwnerOfAllTopics() {
     tenants.deploy();
     UnaryOperator<ClusterSpec> all =
@@ -271,6 +276,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void continuesOnlyRolloutWithSameKey() {
     tenants.deploy();
     String key = "any text, with: spaces/\n".repeat(20_000);
@@ -353,6 +359,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsRemainingStagesOfOtherCaller() {
     ClusterSpec before = Pair.UPGRADE.before.apply(Layout.ZOOKEEPER.spec(namespace));
     target.deploy(before).close();
@@ -370,6 +377,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsSettingWhoseDefaultIsChanging() {
     tenants.deploy();
     tenants.killAt(
@@ -391,6 +399,7 @@ class TenantsSimulationTest {
   }
 
   @Test
+  @Repeat
   void failsOnlyCallsThatHaveToChangeTroubledTenant() {
     tenants.deploy();
     Secret given =

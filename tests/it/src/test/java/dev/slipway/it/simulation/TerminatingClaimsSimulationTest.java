@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
 import dev.slipway.kubernetes.internal.engine.takeover.Takeover;
 import dev.slipway.kubernetes.internal.engine.takeover.TakeoverState;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -71,6 +72,7 @@ class TerminatingClaimsSimulationTest {
     "MIGRATION, ZOOKEEPER, shop-broker-1",
     "MIGRATION, ZOOKEEPER, shop-zookeeper-1"
   })
+  @Repeat
   void refusesDeploymentBeforeFirstChange(Pair pair, Layout layout, String pod) {
     pair.prepare(simulation, layout.spec(namespace));
     ClusterSpec next = pair.after.apply(layout.spec(namespace));
@@ -137,6 +139,7 @@ class TerminatingClaimsSimulationTest {
   }
 
   @Test
+  @Repeat
   void deploysAfterClaimAndPodAreDeletedByHand() {
     ClusterSpec spec = Layout.DEDICATED.spec(namespace);
     deploy(spec);
@@ -150,6 +153,7 @@ class TerminatingClaimsSimulationTest {
   }
 
   @Test
+  @Repeat
   void rollsMigrationBackWhichDeletesClaimsOfControllers() {
     ClusterSpec base = Layout.ZOOKEEPER.spec(namespace);
     Pair.ROLLBACK.prepare(simulation, base);

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.ManagedClusterStatus;
 import dev.slipway.kubernetes.ManagedClusterStatus.Phase;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
@@ -60,6 +61,7 @@ class TurnsSimulationTest {
   }
 
   @Test
+  @Repeat
   void passesLeaseOnInOrderOfArrival() throws Exception {
     tenants.deploy();
     List<String> order = new CopyOnWriteArrayList<>();
@@ -112,6 +114,7 @@ class TurnsSimulationTest {
   }
 
   @Test
+  @Repeat
   void givesWayToRepairOfFailedRollout() throws Exception {
     tenants.deploy();
     ClusterSpec former = tenants.stored();
@@ -139,6 +142,7 @@ class TurnsSimulationTest {
   }
 
   @Test
+  @Repeat
   void makesProgressInTurnAfterSlowComparison() throws Exception {
     tenants.deploy();
     tenants.killAt("pods/shop-broker-1", Pair.BUFFER.after);
@@ -165,6 +169,7 @@ class TurnsSimulationTest {
   }
 
   @Test
+  @Repeat
   void repeatsTimedOutCallWithoutStoppingIt() throws Exception {
     tenants.deploy();
     tenants.killAt("kafka/createTopics", Tenants.team("late"));
@@ -189,6 +194,7 @@ class TurnsSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsResultOfEachCallerAfterTimeout() throws Exception {
     tenants.deploy();
     Caller service = new Caller(simulation);
@@ -233,6 +239,7 @@ class TurnsSimulationTest {
   }
 
   @Test
+  @Repeat
   void writesOneEventForEachCallThatChangesSomething() {
     tenants.deploy();
     tenants.update(target, Tenants.team("new"));

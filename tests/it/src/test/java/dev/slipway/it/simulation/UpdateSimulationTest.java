@@ -59,6 +59,7 @@ class UpdateSimulationTest {
   }
 
   @Test
+  @Repeat
   void losesNoTeamOfConcurrentCallers() throws Exception {
     try (KubernetesDeployment kept = target.deploy(Pair.SECURING.after.apply(plain))) {
       List<Caller> processes = List.of(caller, new Caller(simulation));
@@ -135,6 +136,7 @@ class UpdateSimulationTest {
   }
 
   @Test
+  @Repeat
   void appliesAllOrNothingOfUpdateThatIsKilledAtAnyWrite() {
     failEachWrite(Fault.Kind.KILL);
   }

@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.internal.call.write.WriteAdmission;
 import dev.slipway.kubernetes.internal.change.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.render.image.SecretData;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -64,6 +65,7 @@ class UserSecretsSimulationTest {
   }
 
   @Test
+  @Repeat
   void followsListenersForEachAuthentication() throws IOException {
     ClusterSpec first =
         cluster(plain)
@@ -121,6 +123,7 @@ class UserSecretsSimulationTest {
   }
 
   @Test
+  @Repeat
   void completesReleasedSecretAndFollowsCredentials() throws IOException {
     ClusterSpec spec =
         cluster(plain)

@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,6 +160,7 @@ class VolumeMoveSimulationTest {
   }
 
   @Test
+  @Repeat
   void keepsVolumesAfterFailedTrialAndIsTakenBackWithoutConsent() {
     target.deploy(before).close();
     simulation.change("the class fails", () -> kubernetes.trials.failure = "read-only file system");
@@ -275,6 +277,7 @@ class VolumeMoveSimulationTest {
   }
 
   @Test
+  @Repeat
   void isTakenBackIfNewClaimGetsNoVolume() {
     target.deploy(before).close();
     Caller caller = new Caller(simulation);

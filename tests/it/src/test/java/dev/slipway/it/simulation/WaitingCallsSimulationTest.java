@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -126,6 +127,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void refusesApprovalFromBeforeUpdate() throws Exception {
     other.deploy(spec).close();
     ClusterSpec next = spec.editTopic("added", topic -> {});
@@ -143,6 +145,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void updatesResultOfUpdate() throws Exception {
     other.deploy(spec).close();
 
@@ -159,6 +162,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void deletesTopicThatUpdateHasAdded() throws Exception {
     other.deploy(spec).close();
 
@@ -173,6 +177,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void recordsUpdatedRetentionOnKeptClaim() throws Exception {
     other.deploy(spec).close();
 
@@ -189,6 +194,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void deletesBrokerThatUpdateHasAdded() throws Exception {
     other.deploy(spec).close();
     List<Pod> seen = new CopyOnWriteArrayList<>();
@@ -209,6 +215,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void rebalancesOverRemainingBrokers() throws Exception {
     other.deploy(larger).close();
 
@@ -221,6 +228,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void electsBrokerThatUpdateHasAdded() throws Exception {
     other.deploy(spec).close();
     List<String> recovered = new CopyOnWriteArrayList<>();
@@ -257,6 +265,7 @@ class WaitingCallsSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"stop", "kill", "start"})
+  @Repeat
   void leavesNodeThatUpdateHasRemoved(String method) throws Exception {
     other.deploy(larger).close();
     Consumer<ClusterNode> change =
@@ -277,6 +286,7 @@ class WaitingCallsSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void keepsCertificatesOfUpdatedUsers(boolean renews) throws Exception {
     tenants.deploy();
     List<String> progress = new CopyOnWriteArrayList<>();
@@ -322,6 +332,7 @@ class WaitingCallsSimulationTest {
   }
 
   @Test
+  @Repeat
   void followsNoAddressOverUpdatedState() throws Exception {
     other.deploy(Pair.TO_LOAD_BALANCERS.after.apply(Layout.ZOOKEEPER.spec(namespace))).close();
     List<String> progress = new CopyOnWriteArrayList<>();

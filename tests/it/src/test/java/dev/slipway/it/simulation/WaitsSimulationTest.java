@@ -8,6 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -41,6 +42,7 @@ class WaitsSimulationTest {
   }
 
   @Test
+  @Repeat
   void changesTopicsAndUsersWhileNewBrokerIsPending() throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec = Layout.COMBINED.spec(simulation.namespace);
@@ -55,6 +57,7 @@ class WaitsSimulationTest {
   }
 
   @Test
+  @Repeat
   void changesTopicsWhileRestartIsDelayed() throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec = Layout.ZOOKEEPER.spec(simulation.namespace);
@@ -73,6 +76,7 @@ class WaitsSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void removesUserBeforeDrainUnlessAnotherIsAdded(boolean addsUser) throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec = Layout.DEDICATED.spec(simulation.namespace);
@@ -104,6 +108,7 @@ class WaitsSimulationTest {
   }
 
   @Test
+  @Repeat
   void givesPartitionsOnlyToNewBrokerWithAddress() throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec three = withLoadBalancers(simulation, Layout.COMBINED);
@@ -130,6 +135,7 @@ class WaitsSimulationTest {
   }
 
   @Test
+  @Repeat
   void restartsNoBrokerWhileAnotherIsUnreachable() throws Exception {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec = withLoadBalancers(simulation, Layout.ZOOKEEPER);
@@ -213,6 +219,7 @@ class WaitsSimulationTest {
   }
 
   @Test
+  @Repeat
   void namesRemedyForAddressThatMaintenanceCannotFollow() {
     try (Simulation simulation = Simulation.start(API.client())) {
       ClusterSpec spec = withLoadBalancers(simulation, Layout.COMBINED);

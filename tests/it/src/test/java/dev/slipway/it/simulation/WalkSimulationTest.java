@@ -30,10 +30,10 @@ class WalkSimulationTest {
   private static final int STEPS = 100;
 
   /** The seeds of the plain run. */
-  private static final String SEEDS = "2001-2008";
+  private static final String SEEDS = "2001-2002";
 
   /** The further seeds of the parts {@code soak} and {@code walks}. */
-  private static final String MORE_SEEDS = TestGroup.SOAK.isSelected() ? "2009-2100" : "2009-2040";
+  private static final String MORE_SEEDS = TestGroup.SOAK.isSelected() ? "2003-2100" : "2003-2040";
 
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
