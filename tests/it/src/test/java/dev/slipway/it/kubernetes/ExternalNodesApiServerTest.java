@@ -10,8 +10,13 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.call.changeset.NotCompared;
+import dev.slipway.kubernetes.internal.engine.review.VisibleNodes;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -63,5 +68,18 @@ class ExternalNodesApiServerTest {
         .containsExactly(Risk.Kind.WEAKENS_SECURITY);
     assertThat(target.diff(open).summary().unrequestedRisks()).isEmpty();
     assertThat(target.diff(cluster(open).secured().build()).summary().risks()).isEmpty();
+  }
+
+  @Test
+  void reportsNodesThatAccountMayNotList() {
+    List<NotCompared> notCompared = new ArrayList<>();
+
+    try (KubernetesClient stranger = API.clientWithoutPermissions()) {
+      assertThat(VisibleNodes.read(stranger, notCompared::add)).isEmpty();
+    }
+
+    assertThat(notCompared)
+        .extracting(NotCompared::kind)
+        .containsExactly(NotCompared.Kind.NODE_ADDRESSES);
   }
 }

@@ -25,6 +25,7 @@ import dev.slipway.kubernetes.internal.call.write.Request;
 import dev.slipway.kubernetes.internal.engine.review.AccessRisks;
 import dev.slipway.kubernetes.internal.engine.review.SpecChanges;
 import dev.slipway.kubernetes.internal.engine.review.SpecOutline;
+import dev.slipway.kubernetes.internal.engine.review.VisibleNodes;
 import dev.slipway.kubernetes.internal.render.origin.StateVersion;
 import dev.slipway.kubernetes.internal.step.preflight.UpgradePreflight;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
@@ -174,7 +175,8 @@ public final class Deployer implements AutoCloseable {
             isNew ? List.of() : live.deltas(),
             Set.of(),
             isNew
-                ? AccessRisks.ofNewCluster(difference.plan(), target.client(), notCompared::add)
+                ? AccessRisks.ofNewCluster(
+                    difference.plan(), () -> VisibleNodes.read(target.client(), notCompared::add))
                 : Stream.concat(
                         live.risks(target.providers().json()).stream(),
                         new RemovedUsers(client, difference).risks().stream())

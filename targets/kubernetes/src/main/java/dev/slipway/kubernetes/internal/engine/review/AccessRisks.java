@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine.review;
 
+import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.access.ClientPermissions;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.change.Delta;
@@ -9,20 +10,15 @@ import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
-import dev.slipway.kubernetes.internal.call.changeset.NotCompared;
-import dev.slipway.kubernetes.internal.call.observe.FactsReader;
-import dev.slipway.kubernetes.internal.call.observe.NodeList;
 import dev.slipway.kubernetes.internal.change.detail.FieldPath;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the risks of listeners and exposed ports that admit more clients without credentials. */
@@ -106,16 +102,14 @@ public final class AccessRisks {
   /**
    * Returns the risks of a new cluster: its ports on Kubernetes nodes that need no credentials, if
    * such a node has an external address. The nodes are read only if the plan has such a port.
-   *
-   * @param notCompared receives the reason if the account may not list the Kubernetes nodes
    */
   public static List<ChangeRisk> ofNewCluster(
-      ClusterPlan plan, KubernetesClient client, Consumer<NotCompared> notCompared) {
+      ClusterPlan plan, Supplier<List<MachineFacts>> nodes) {
     List<PortAccess> open =
         PortAccess.of(plan).stream()
             .filter(port -> port.isOpen() && port.reach().dependsOnNodes())
             .toList();
-    if (open.isEmpty() || !haveExternalAddress(client, notCompared)) {
+    if (open.isEmpty() || nodes.get().stream().noneMatch(AccessRisks::hasExternalAddress)) {
       return List.of();
     }
     return open.stream()
@@ -132,17 +126,7 @@ public final class AccessRisks {
         .toList();
   }
 
-  private static boolean haveExternalAddress(
-      KubernetesClient client, Consumer<NotCompared> notCompared) {
-    try {
-      return NodeList.read(client).stream()
-          .anyMatch(node -> !Collections.disjoint(node.addresses().keySet(), EXTERNAL));
-    } catch (KubernetesClientException e) {
-      FactsReader.requireForbidden(e);
-      notCompared.accept(
-          NotCompared.of(
-              NotCompared.Kind.NODE_ADDRESSES, NotCompared.Obstacle.FORBIDDEN, "list nodes"));
-      return false;
-    }
+  private static boolean hasExternalAddress(MachineFacts node) {
+    return !Collections.disjoint(node.addresses().keySet(), EXTERNAL);
   }
 }

@@ -99,7 +99,8 @@ public final class Review {
     List<NotCompared> notCompared = new ArrayList<>();
     List<ChangeRisk> risks =
         isNew
-            ? AccessRisks.ofNewCluster(goal, target.client(), notCompared::add)
+            ? AccessRisks.ofNewCluster(
+                goal, () -> VisibleNodes.read(target.client(), notCompared::add))
             : risks(work, options, stages);
     notCompared.addAll(cluster.notCompared());
     List<ChangeRisk> unspecified =
