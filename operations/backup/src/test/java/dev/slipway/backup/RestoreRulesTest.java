@@ -631,4 +631,32 @@ class RestoreRulesTest {
     Files.delete(folder.resolve("backup.json"));
     assertThatThrownBy(() -> BackupReader.in(store)).hasMessageContaining("unfinished");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1 2, 3 4, true",
+    "0 0, 0 0, true",
+    "5 1, 1 1, false",
+    "1 1, 1 5, false",
+    "1 -1, 1 1, false"
+  })
+  void findsTopicWithOnlyOlderRecords(
+      String first, String last, boolean isOlder, @TempDir Path folder) throws IOException {
+    BackupFiles files = new BackupFiles(new FolderStore(folder));
+    files.begin(snapshot(1, null));
+    List<String> parts = new ArrayList<>();
+    for (String timestamps : List.of(first, last)) {
+      List<ConsumerRecord<byte[], byte[]>> records =
+          Stream.of(timestamps.split(" ", -1))
+              .map(timestamp -> record(Long.parseLong(timestamp), ONE, null, "a", 1))
+              .toList();
+      parts.add(files.write(parts.size(), part -> part.write(ORDERS, records), List::of).file());
+    }
+    files.finish(new BackupManifest(parts, List.of()));
+
+    assertThat(
+            BackupReader.in(new FolderStore(folder))
+                .topicsWithOnlyOlderRecords(Map.of("orders", 5L, "empty", 5L)))
+        .isEqualTo(isOlder ? Set.of("orders") : Set.of());
+  }
 }

@@ -10,15 +10,24 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.exposure.Exposures.portForward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.access.ClientPermissions;
+import dev.slipway.core.internal.access.ClientPermissions.Extent;
 import dev.slipway.core.internal.access.OpenLoadBalancers;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.access.Reach;
+import dev.slipway.core.internal.access.SourceRanges;
+import dev.slipway.core.internal.listener.ListenerNeeds;
 import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
+import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.ClusterPlan;
@@ -26,16 +35,19 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
 import dev.slipway.exposure.Exposures;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.kubernetes.KubernetesResources;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
+import dev.slipway.kubernetes.internal.engine.review.AccessRisks;
 import dev.slipway.kubernetes.internal.engine.review.SpecRisks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -286,5 +298,143 @@ class AccessTest {
                 plan(exposed(loadBalancerPerBroker().openToAll())),
                 SpecJson.create()))
         .isEmpty();
+  }
+
+  private static List<String> risksOfNewCluster(ClusterSpec spec, NodeAddressType ofSecondNode) {
+    List<MachineFacts> nodes =
+        List.of(
+            MachineFacts.of("node1", NodeAddressType.INTERNAL_IP, "10.0.0.1"),
+            MachineFacts.of("node2", ofSecondNode, "192.0.2.1"));
+    return AccessRisks.ofNewCluster(plan(spec), () -> nodes).stream()
+        .map(Object::toString)
+        .toList();
+  }
+
+  @Test
+  void ratesOpenPortsOfNewClusterOnlyOnNodesWithExternalAddress() {
+    ClusterSpec ranges = exposed(loadBalancerPerBroker().sourceRange("10.0.0.0/8"));
+
+    assertThat(risksOfNewCluster(ranges, NodeAddressType.EXTERNAL_IP))
+        .singleElement()
+        .asString()
+        .contains("listener external");
+    assertThat(risksOfNewCluster(ranges, NodeAddressType.INTERNAL_IP)).isEmpty();
+    assertThat(risksOfNewCluster(withAllPorts(), NodeAddressType.EXTERNAL_IP))
+        .hasSize(2)
+        .noneMatch(risk -> risk.contains("listener ZooKeeper") || risk.contains("JMX"));
+  }
+
+  @Test
+  void readsNoNodesForNewClusterWithoutOpenPortOnThem() {
+    for (ClusterSpec spec : List.of(PLAIN, cluster(exposed(hostPort())).secured().build())) {
+      assertThat(AccessRisks.ofNewCluster(plan(spec), () -> fail("The nodes are read."))).isEmpty();
+    }
+  }
+
+  private static ClusterSpec withAllPorts() {
+    return cluster("shop")
+        .zookeeper(servers -> servers.servers(1).expose(nodePortPerBroker()))
+        .kafka(kafka -> kafka.brokers(1).jmx(nodePortPerBroker().from(30_088), "jmx"))
+        .monitoring(all -> all.prometheus(server -> server.expose(nodePortPerBroker())))
+        .build();
+  }
+
+  @Test
+  void describesEachExposedPort() {
+    assertThat(PortAccess.of(plan(withAllPorts())))
+        .extracting(PortAccess::name, PortAccess::place, PortAccess::isUnlimited)
+        .containsExactly(
+            tuple("client", "listeners[client]", true),
+            tuple("ZooKeeper", ListenerNeeds.ZOOKEEPER, true),
+            tuple("JMX", ListenerNeeds.JMX, false),
+            tuple("Prometheus", ListenerNeeds.PROMETHEUS, true));
+  }
+
+  @Test
+  void tellsWhichReachDependsOnNodes() {
+    assertThat(Stream.of(Reach.values()).filter(Reach::dependsOnNodes))
+        .containsExactly(Reach.SOURCE_RANGES_AND_NODES, Reach.NODES);
+    assertThat(external(exposed(nodePortPerBroker())).reach()).isEqualTo(Reach.NODES);
+  }
+
+  @Test
+  void letsOnlyAllowedDescriptionOfClusterDescribeAcls() {
+    List<Consumer<AclSpec.Builder>> acls =
+        List.of(
+            acl -> acl.topic("prices").allow(DESCRIBE),
+            acl -> acl.cluster().allow(AclSpec.Operation.CREATE),
+            acl -> acl.cluster().deny(DESCRIBE));
+
+    assertThat(acls)
+        .extracting(acl -> external(secured(BALANCED, all -> all.acl(acl))).authenticated())
+        .containsExactly(
+            new ClientPermissions(Extent.SOMETHING, false),
+            new ClientPermissions(Extent.SOMETHING, false),
+            new ClientPermissions(Extent.NOTHING, false));
+  }
+
+  @Test
+  void findsPermissionsOfAnonymousClients() {
+    ClusterSpec anonymous =
+        secured(BALANCED, security -> security.listener("external", Authentication.NONE));
+    ClusterSpec withAdmin = secured(anonymous, all -> all.user("ann", user -> user.admin(true)));
+    ClusterSpec ownAuthorizer =
+        cluster(BALANCED)
+            .kafka(kafka ->
+                kafka.setting(
+                    "authorizer.class.name",
+                    "org.apache.kafka.metadata.authorizer.StandardAuthorizer"))
+            .build();
+
+    assertThat(
+            List.of(
+                withAdmin,
+                ownAuthorizer,
+                secured(anonymous, all -> all.allowAnonymous(true)),
+                secured(
+                    anonymous,
+                    all ->
+                        all.user(
+                            "all", user -> user.authentication(Authentication.NONE).admin(true)))))
+        .extracting(spec -> external(spec).anonymous().orElseThrow().extent())
+        .containsExactly(Extent.NOTHING, Extent.SOMETHING, Extent.EVERYTHING, Extent.EVERYTHING);
+    assertThat(external(secured(anonymous, all -> all.allowAnonymous(true))).unlisted()).isEmpty();
+  }
+
+  @Test
+  void admitsAdminOnlyWhereSlipwayHasCredentialsAndPermissions() {
+    Predicate<ClusterSpec> admits =
+        spec -> {
+          ClusterPlan plan = plan(spec);
+          return plan.listeners().stream()
+              .filter(listener -> listener.name().equals("client"))
+              .allMatch(listener -> PortAccess.admitsAdmin(plan, listener));
+        };
+
+    assertThat(admits)
+        .accepts(PLAIN, cluster(PLAIN).secured().build())
+        .rejects(secured(PLAIN, security -> security.plaintext("client", "old clients")));
+  }
+
+  @Test
+  void refusesSecondOpenLoadBalancer() {
+    ClusterPlan next = plan(cluster(BALANCED).expose("second", loadBalancerPerBroker()).build());
+
+    assertThatThrownBy(() -> OpenLoadBalancers.refuse(next, () -> Optional.of(plan(BALANCED))))
+        .isInstanceOfSatisfying(
+            InvalidPlanException.class,
+            refusal -> {
+              assertThat(refusal.problems())
+                  .filteredOn(problem -> problem.severity() == Severity.ERROR)
+                  .extracting(Problem::place)
+                  .containsExactly("listeners[second]");
+            });
+  }
+
+  @Test
+  void findsRangesThatAdmitAllOnlyTogether() {
+    assertThat(SourceRanges.admitAll(List.of("0.0.0.0/1", "128.0.0.0/1"))).isTrue();
+    assertThat(SourceRanges.admitAll(List.of("0.0.0.0/1"))).isFalse();
+    assertThat(SourceRanges.admitAll(List.of("128.0.0.0/1"))).isFalse();
   }
 }

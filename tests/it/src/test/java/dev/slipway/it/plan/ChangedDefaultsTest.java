@@ -7,15 +7,19 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.kubernetes.internal.change.risk.RiskContext;
+import dev.slipway.kubernetes.internal.engine.review.SpecChanges;
 import dev.slipway.kubernetes.internal.engine.review.SpecRisks;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,5 +134,28 @@ class ChangedDefaultsTest {
     assertThat(Planner.problems(FOUR, facts))
         .extracting(Problem::code)
         .contains(ProblemCode.DEFAULTS_CHANGE);
+  }
+
+  @Test
+  void ratesValueOfRunningBrokersInPlaceOfChangedDefault() {
+    ClusterPlan before = plan(THREE, THREE);
+    ClusterPlan after = plan(FOUR, THREE);
+    Predicate<Delta> keepsRiskOfDefault =
+        inKafka ->
+            SpecRisks.of(
+                    before,
+                    after,
+                    new SpecChanges(THREE, FOUR, SpecJson.create()),
+                    List.of(inKafka),
+                    RiskContext.of(before, after))
+                .stream()
+                .flatMap(risk -> risk.deltas().stream())
+                .anyMatch(ChangedDefaults.between(before, after).deltas()::contains);
+
+    assertThat(keepsRiskOfDefault)
+        .rejects(Delta.of(new Subject.Settings(), FUTURE, 1, 2))
+        .accepts(
+            Delta.of(new Subject.Settings(), "num.io.threads", 1, 2),
+            Delta.of(new Subject.Topic("audit"), FUTURE, 1, 2));
   }
 }

@@ -64,4 +64,11 @@ class StaleDirectoryCleanerTest {
       child.destroyForcibly();
     }
   }
+
+  @Test
+  void createsNoFolder(@TempDir Path temp) {
+    new StaleDirectoryCleaner(UserTempFolder.in(temp, "ann")).sweep();
+
+    assertThat(temp).isEmptyDirectory();
+  }
 }

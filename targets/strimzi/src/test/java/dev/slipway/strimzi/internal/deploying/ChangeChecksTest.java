@@ -13,6 +13,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.internal.call.write.Effect;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -391,5 +393,33 @@ class ChangeChecksTest {
     edit(Kind.POOL, "/metadata/labels").remove(InternalLabels.MANAGED_BY);
 
     assertThat(check(SPEC)).contains("choose another name for the cluster");
+  }
+
+  @Test
+  void adoptsRetentionOnlyOfAddedTopicAfterStart() {
+    ClusterSpec plain =
+        with(kafka -> kafka.topic("news", topic -> topic.setting("segment.ms", "1")));
+    ClusterSpec kept =
+        with(kafka -> kafka.topic("news", topic -> topic.setting("retention.ms", "1")));
+    Predicate<ClusterSpec> adopts =
+        next -> new ExistingEntities(difference(next)).mayAdoptRetentions();
+    live.addAll(render(SPEC));
+
+    assertThat(adopts).rejects(kept);
+    edit(Kind.KAFKA, "/status").put("clusterId", ID);
+    assertThat(adopts).accepts(kept).rejects(SPEC, plain);
+    assertThat(new ExistingEntities(difference(kept)).adopted(plain))
+        .extracting(TopicSpec::name)
+        .containsExactly("news");
+  }
+
+  @Test
+  void startsNoUserOperatorThatRuns() {
+    live.addAll(render(SECURED));
+    edit(Kind.KAFKA, "/status").put("clusterId", ID);
+    ExistingEntities entities = new ExistingEntities(difference(SECURED));
+
+    assertThat(entities.startsUserOperator()).isFalse();
+    assertThat(refusal(() -> entities.requireNoOtherUsers(SPEC))).isEmpty();
   }
 }

@@ -229,4 +229,34 @@ class RiskRulesTest {
             codes(Delta.of(new Subject.Settings(), "unclean.leader.election.enable", false, null)))
         .isEmpty();
   }
+
+  @Test
+  void keepsRecordsOnlyIfNextRetentionIsKnownAndNotShorter() {
+    ClusterPlan plan = plan(combined(1));
+    Subject audit = new Subject.Topic("audit");
+    Delta deleted = Delta.of(audit, "retention.ms", 5, null);
+
+    assertThat(RiskContext.of(plan, plan).keepsRecords(deleted)).isTrue();
+    assertThat(RiskContext.UNKNOWN.keepsRecords(deleted)).isFalse();
+    assertThat(RiskContext.UNKNOWN.keepsRecords(Delta.of(audit, "retention.ms", -1, null)))
+        .isFalse();
+    assertThat(RiskContext.of(plan, plan).keepsRecords(Delta.of(audit, "retention.ms", 5, 4)))
+        .isFalse();
+  }
+
+  @Test
+  void ratesIssuingCaInBothDirections() {
+    String path = "security.listeners[client].issuingCaOnly";
+
+    assertThat(codes(Delta.of(new Subject.Options(), path, null, true)))
+        .containsExactly(RiskCode.OTHER_CREDENTIALS);
+    assertThat(codes(Delta.of(new Subject.Options(), path, true, null)))
+        .containsExactly(RiskCode.WIDER_ACCESS);
+  }
+
+  @Test
+  void ratesOtherIssuerOfUser() {
+    assertThat(codes(Delta.of(new Subject.Options(), "security.users[ann].issuer", "a", "b")))
+        .containsExactly(RiskCode.OTHER_CREDENTIALS);
+  }
 }

@@ -9,17 +9,22 @@ import static dev.slipway.kubernetes.internal.step.difference.TestClusters.zooke
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.internal.plan.SecurityPlan;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeItem;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeRisk;
 import dev.slipway.kubernetes.internal.call.changeset.ChangeStep;
 import dev.slipway.kubernetes.internal.change.risk.RiskCode;
+import dev.slipway.kubernetes.internal.render.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.render.image.PatchRecord;
 import dev.slipway.kubernetes.internal.step.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.step.difference.Difference;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
@@ -67,5 +72,23 @@ class StepRisksTest {
     assertThat(StepRisks.ofDeletion(plan(zookeeper(1, 1)), List.of(step)))
         .map(ChangeRisk::code)
         .isEqualTo(Stream.ofNullable(code).toList());
+  }
+
+  @Test
+  void findsLossOnlyInDeletedSecretOfCa() {
+    ClusterSpec spec = combined(1).toBuilder().security(security -> {}).build();
+    String name = new CredentialSecrets(SecurityPlan.of(plan(spec)).orElseThrow()).ofCas();
+    List<ChangeItem> changes =
+        Stream.<HasMetadata>of(
+                new SecretBuilder().withNewMetadata().withName(name).endMetadata().build(),
+                new SecretBuilder().withNewMetadata().withName("other").endMetadata().build(),
+                new ConfigMapBuilder().withNewMetadata().withName(name).endMetadata().build())
+            .map(object -> ChangeItem.of(Action.REMOVE, object))
+            .toList();
+
+    assertThat(
+            StepRisks.ofDeletion(
+                plan(spec), List.of(new ChangeStep(Step.Kind.REMOVE, "", changes))))
+        .containsExactly(ChangeRisk.ofChanges(RiskCode.DELETED_CA, changes.subList(0, 1)));
   }
 }

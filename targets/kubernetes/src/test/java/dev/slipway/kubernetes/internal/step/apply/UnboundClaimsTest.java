@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step.apply;
 
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.claim;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.find;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.recorded;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.render;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.running;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.with;
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.call.state.StateField;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -21,6 +23,7 @@ import io.fabric8.kubernetes.api.model.TypedObjectReference;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class UnboundClaimsTest {
@@ -139,5 +142,26 @@ class UnboundClaimsTest {
                 set -> true))
         .extracting(object -> object.getMetadata().getName())
         .containsExactly("orders-broker", "orders-broker-1", "data-orders-broker-1");
+  }
+
+  @Test
+  void replacesStatefulSetWithoutClaimsOnlyToRemoveVolumesOfFirstDeployment() {
+    Function<String, List<HasMetadata>> refused =
+        marker ->
+            recorded(
+                StateField.UNFINISHED,
+                marker,
+                without("(Pod|PersistentVolumeClaim) .*", running(spec(MISTYPED))));
+
+    assertThat(replaced(StorageSpec.ephemeral(), refused.apply("true")))
+        .containsExactly("orders-broker");
+    assertThat(replaced(StorageSpec.ephemeral(), refused.apply("later"))).isEmpty();
+    assertThat(replaced(CORRECTED, refused.apply("true"))).isEmpty();
+    assertThat(
+            UnboundClaims.replaced(
+                render(spec(StorageSpec.ephemeral())).objects(StatefulSet.class),
+                ExistingObjects.of(refused.apply("true")),
+                set -> true))
+        .isEmpty();
   }
 }

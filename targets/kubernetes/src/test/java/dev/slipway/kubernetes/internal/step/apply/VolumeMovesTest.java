@@ -5,7 +5,9 @@ import static dev.slipway.kubernetes.internal.step.difference.TestClusters.claim
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.classes;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.deleted;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.difference;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.find;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.recorded;
+import static dev.slipway.kubernetes.internal.step.difference.TestClusters.render;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.running;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.with;
 import static dev.slipway.kubernetes.internal.step.difference.TestClusters.without;
@@ -15,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.call.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.call.state.StateField;
 import dev.slipway.kubernetes.internal.call.state.TestStates;
 import dev.slipway.kubernetes.internal.call.state.VolumeGoal;
@@ -248,5 +252,48 @@ class VolumeMovesTest {
         .setSpec(claim("orders-broker-1", deployed("1Gi", "standard")).getSpec());
 
     assertThat(moving(persistent("2Gi", "standard"), objects)).isEqualTo("1");
+  }
+
+  @Test
+  void findsMoveOfWorkload() {
+    Difference difference =
+        difference(spec(persistent("1Gi", "fixed")), deployed("1Gi", "standard"), classes());
+
+    assertThat(difference.rendered().plan().workloads())
+        .filteredOn(nodes -> difference.volumeMoves().of(nodes).isPresent())
+        .extracting(WorkloadPlan::role)
+        .containsExactly(NodeRole.BROKER);
+  }
+
+  @Test
+  void expandsNoClaimWhileStatefulSetIsMissing() {
+    List<HasMetadata> objects =
+        recorded(
+            StateField.MOVING_VOLUMES,
+            "orders-broker/standard/1073741824",
+            deployed("1Gi", "standard"));
+
+    assertThat(moving(persistent("2Gi", "standard"), objects)).isEmpty();
+    assertThat(moving(persistent("2Gi", "standard"), without("StatefulSet .*", objects)))
+        .isEqualTo("012");
+  }
+
+  @Test
+  void movesNoVolumeOfOtherName() {
+    List<HasMetadata> objects = deployed("1Gi", "standard");
+    find(StatefulSet.class, "orders-broker", objects)
+        .getSpec()
+        .getVolumeClaimTemplates()
+        .get(0)
+        .getMetadata()
+        .setName("other");
+
+    assertThat(
+            VolumeMoves.of(
+                    render(spec(persistent("1Gi", "fixed"))),
+                    ExistingObjects.of(objects),
+                    () -> classes())
+                .all())
+        .isEmpty();
   }
 }

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -88,5 +89,23 @@ class StorageClassCheckTest {
     assertThat(StorageClassCheck.fits(volume, claim("manual"))).isTrue();
     volume.getSpec().getClaimRef().setUid("bound");
     assertThat(StorageClassCheck.fits(volume, claim("manual"))).isFalse();
+  }
+
+  @Test
+  void offersEphemeralStorageOnlyInPlaceOfDefaultClass() {
+    assertThat(StorageClassCheck.whyNoClassForNewNodes(claim(null), List.of()))
+        .get()
+        .asString()
+        .contains("has no default class", "Name a class", "if the data may be lost");
+    assertThat(StorageClassCheck.whyNoClassForNewNodes(claim("gp4"), List.of()))
+        .contains("the StorageClass 'gp4' does not exist; there is no StorageClass at all");
+  }
+
+  @Test
+  void namesEachStatefulSetWithItsReason() {
+    StatefulSet set = render(zookeeper(1, 2)).set(NodeRole.BROKER).orElseThrow();
+
+    assertThat(StorageClassCheck.failure("orders", Map.of(set, "no class")))
+        .hasMessageContainingAll("nothing was changed", "orders-broker: no class");
   }
 }

@@ -76,4 +76,29 @@ class LeaderChoiceTest {
         ends.entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, end -> Map.of(LEDGER, end.getValue()))));
   }
+
+  @Test
+  void findsOnlyBrokersThatWaitForEachOther() {
+    List<PartitionReplicas> partitions =
+        List.of(
+            new PartitionReplicas("a", 0, List.of(0, 1), 0),
+            new PartitionReplicas("b", 0, List.of(0, 1), 0),
+            new PartitionReplicas("c", 0, List.of(0, 1), 0));
+    WaitingBroker first = new WaitingBroker(false, Set.of("a-0"));
+
+    assertThat(
+            LeaderChoice.waitingForEachOther(
+                partitions, Map.of(0, first, 1, new WaitingBroker(false, Set.of("b-0")))))
+        .isEqualTo(Map.of(0, List.of("a-0"), 1, List.of("b-0")));
+    // The second broker lacks nothing that the first one has, so it can start, and then the first.
+    assertThat(
+            LeaderChoice.waitingForEachOther(
+                partitions,
+                Map.of(
+                    0,
+                    new WaitingBroker(false, Set.of("a-0", "b-0")),
+                    1,
+                    new WaitingBroker(false, Set.of("b-0")))))
+        .isEmpty();
+  }
 }
