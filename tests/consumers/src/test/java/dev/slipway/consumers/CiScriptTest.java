@@ -90,7 +90,14 @@ class CiScriptTest {
     // The times of files are coarse, so the report gets a later one.
     writeProgram(
         programs.resolve("mvn"),
-        "cp '" + report + "' TEST-a.xml; touch -d tomorrow TEST-a.xml; exit 1");
+        """
+        mkdir -p target/projects
+        for copy in TEST-a.xml target/projects/TEST-of-user.xml; do
+          cp '%s' $copy; touch -d tomorrow $copy
+        done
+        exit 1\
+        """
+            .formatted(report));
 
     Process run = scriptWith(programs, "data", temp).start();
 
