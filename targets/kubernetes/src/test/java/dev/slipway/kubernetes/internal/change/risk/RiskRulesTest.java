@@ -86,6 +86,9 @@ class RiskRulesTest {
           security.caGeneration                    | 1     | 2     | OTHER_CREDENTIALS
           security.users[ann].passwordKey          | a     | b     | OTHER_CREDENTIALS
           security.users[ann].authentication       | a     | b     | OTHER_CREDENTIALS
+          security.listeners[client].issuingCaOnly |       | true  | OTHER_CREDENTIALS
+          security.listeners[client].issuingCaOnly | true  |       | WIDER_ACCESS
+          security.users[ann].issuer               | a     | b     | OTHER_CREDENTIALS
           """)
   void ratesOptionWithoutContext(
       String path, @Nullable String before, @Nullable String after, @Nullable RiskCode expected) {
@@ -242,21 +245,5 @@ class RiskRulesTest {
         .isFalse();
     assertThat(RiskContext.of(plan, plan).keepsRecords(Delta.of(audit, "retention.ms", 5, 4)))
         .isFalse();
-  }
-
-  @Test
-  void ratesIssuingCaInBothDirections() {
-    String path = "security.listeners[client].issuingCaOnly";
-
-    assertThat(codes(Delta.of(new Subject.Options(), path, null, true)))
-        .containsExactly(RiskCode.OTHER_CREDENTIALS);
-    assertThat(codes(Delta.of(new Subject.Options(), path, true, null)))
-        .containsExactly(RiskCode.WIDER_ACCESS);
-  }
-
-  @Test
-  void ratesOtherIssuerOfUser() {
-    assertThat(codes(Delta.of(new Subject.Options(), "security.users[ann].issuer", "a", "b")))
-        .containsExactly(RiskCode.OTHER_CREDENTIALS);
   }
 }
