@@ -552,6 +552,8 @@
             <configuration>
               <excludedGroups>!(${tests.on-kubernetes})</excludedGroups>
               <forkCount>1</forkCount>
+              <!-- Surefire would apply an alphabetical order to methods too, and JUnit runs ordered methods one at a time. -->
+              <runOrder>filesystem</runOrder>
               <!-- This JVM runs long enough for the second compiler. By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
               <argLine>-XX:+UseSerialGC -Xmn512m ${tests.jdk} ${tests.jvm} ${tests.agent} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
               <properties>
